@@ -1612,7 +1612,7 @@ components:
         severity: {type: string, enum: [warning, critical]}
         kind:
           type: string
-          enum: [no-leader, diverged, old-log, store, job-failed, job-held, job-not-running, job-keeps-failing, output-waits, input-unreachable, job-stands-still, watermark-stalled, watermark-ahead, files-missing, no-checkpoint, checkpoint-aborted, checkpoint-late, coordinator, churn, clock, agent-sick, store-degraded, link, agent-lost, agent-killed, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits, future-timestamps, late-records, bad-records, agent-drains, paused]
+          enum: [no-leader, diverged, old-log, store, job-failed, job-held, job-not-running, job-keeps-failing, output-waits, input-unreachable, job-stands-still, watermark-stalled, watermark-ahead, files-missing, no-checkpoint, checkpoint-aborted, checkpoint-late, coordinator, churn, clock, agent-sick, store-degraded, link, agent-lost, agent-killed, task-not-stopped, jvm-defaults-changed, threads-left, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits, future-timestamps, late-records, bad-records, agent-drains, paused]
         subject: {type: string, description: "A job, an agent or a coordinator, or their number, as in `212 jobs`"}
         subjects: {type: array, maxItems: 100, items: {type: string}}
         count: {type: integer, minimum: 1, description: "The number of subjects"}
@@ -1733,7 +1733,7 @@ components:
             required: [agent, kind, forMillis, why, jobs]
             properties:
               agent: {type: string}
-              kind: {type: string, enum: [MEMORY, CRASH, DISK, SICK]}
+              kind: {type: string, enum: [MEMORY, HEAP, CRASH, TASK, DISK, SICK]}
               forMillis: {$ref: "#/components/schemas/Count"}
               why: {type: string}
               jobs: {type: array, items: {type: string}, description: "The jobs that may be the cause, or that use the disk"}
@@ -2115,6 +2115,7 @@ components:
         scalingSpareAgents: {type: integer, minimum: 0, maximum: 1000}
         rollbackWindowMillis: {type: integer, format: int64, minimum: 0, maximum: 31536000000}
         restartStuckTasks: {type: integer, minimum: 0, maximum: 1}
+        cancellationTimeoutMillis: {type: integer, format: int64, minimum: 0}
     Graph:
       type: object
       required: [operators, edges]
@@ -2572,7 +2573,7 @@ components:
       required: [job, kind, operator, severity, what, why, forMillis, next]
       properties:
         job: {type: string}
-        kind: {type: string, enum: [output-waits, input-unreachable, watermark-stalled, watermark-ahead, future-timestamps, late-records, bad-records, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits, scaling, upgrade-rolled-back, files-replaced]}
+        kind: {type: string, enum: [task-not-stopped, jvm-defaults-changed, threads-left, output-waits, input-unreachable, watermark-stalled, watermark-ahead, future-timestamps, late-records, bad-records, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits, scaling, upgrade-rolled-back, files-replaced]}
         operator: {type: string, description: Empty if it concerns the whole job}
         severity: {type: string, enum: [warning, critical]}
         what: {type: string}
@@ -2620,7 +2621,7 @@ components:
         leftOut: {$ref: "#/components/schemas/Count"}
     Settings:
       type: object
-      required: [intervalMillis, timeoutMillis, minPauseMillis, retained, maxRestarts, restartDelayMillis, maxConcurrent, tolerableFailures, jitterMillis, paused, restartDoublings, alignmentTimeoutMillis, recoveryGoalMillis, overheadPercent, standbyCopies, minParallelism, maxParallelism, scalingAdviceOnly, scalingIntervalMillis, scaleDownDelayMillis, jobList, scalingSpareAgents, rollbackWindowMillis, restartStuckTasks]
+      required: [intervalMillis, timeoutMillis, minPauseMillis, retained, maxRestarts, restartDelayMillis, maxConcurrent, tolerableFailures, jitterMillis, paused, restartDoublings, alignmentTimeoutMillis, recoveryGoalMillis, overheadPercent, standbyCopies, minParallelism, maxParallelism, scalingAdviceOnly, scalingIntervalMillis, scaleDownDelayMillis, jobList, scalingSpareAgents, rollbackWindowMillis, restartStuckTasks, cancellationTimeoutMillis]
       properties:
         intervalMillis: {$ref: "#/components/schemas/Millis"}
         timeoutMillis: {$ref: "#/components/schemas/Millis"}
@@ -2646,6 +2647,7 @@ components:
         scalingSpareAgents: {type: integer, minimum: 0, maximum: 1000}
         rollbackWindowMillis: {type: integer, format: int64, minimum: 0, maximum: 31536000000}
         restartStuckTasks: {type: integer, minimum: 0, maximum: 1}
+        cancellationTimeoutMillis: {type: integer, format: int64, minimum: 0}
     Orphan:
       type: object
       required: [path, why, bytes, detail]

@@ -13,6 +13,11 @@
   <name>Cairn: task-agent</name>
   <description>The agent's process and the task runtime, with channels, snapshots and restores.</description>
 
+  <properties>
+    <!-- LeftThreads reads private fields of these packages, which every agent opens. -->
+    <cairn.test.args>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.util.concurrent=ALL-UNNAMED</cairn.test.args>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.cairn</groupId>

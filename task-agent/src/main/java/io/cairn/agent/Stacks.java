@@ -1,5 +1,8 @@
 package io.cairn.agent;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Formats the stack of a thread as human-readable text. */
 public final class Stacks {
   /**
@@ -7,6 +10,9 @@ public final class Stacks {
    * bytes that the protocol allows for a failure reason.
    */
   private static final int SHORT_FRAMES = 4;
+
+  /** So many frames take about 2 KB of each heartbeat. */
+  private static final int ALARM_FRAMES = 20;
 
   private Stacks() {}
 
@@ -27,5 +33,32 @@ public final class Stacks {
       lines.append("\n    at ").append(frame);
     }
     return lines.toString();
+  }
+
+  /** Returns the innermost frame of a job's code, or else the innermost of all. */
+  public static String placeIn(StackTraceElement[] frames) {
+    return Stream.concat(Stream.of(frames).filter(Stacks::isOfJob), Stream.of(frames))
+        .findFirst()
+        .map(Stacks::withoutLoader)
+        .orElse("no method");
+  }
+
+  /** Returns whether the class loader of a job has loaded the frame's class. */
+  public static boolean isOfJob(StackTraceElement frame) {
+    return "job".equals(frame.getClassLoaderName());
+  }
+
+  /** Returns the innermost frames for an alarm, each after a line break. */
+  public static String lines(StackTraceElement[] frames) {
+    return Stream.of(frames)
+        .limit(ALARM_FRAMES)
+        .map(frame -> "\n    at " + withoutLoader(frame))
+        .collect(Collectors.joining());
+  }
+
+  private static String withoutLoader(StackTraceElement frame) {
+    return new StackTraceElement(
+            frame.getClassName(), frame.getMethodName(), frame.getFileName(), frame.getLineNumber())
+        .toString();
   }
 }

@@ -76,6 +76,17 @@ public final class Thrown {
       return String.valueOf(getMessage());
     }
 
+    /**
+     * Returns whether the class or the first line of this exception or of a cause has this text. A
+     * framework may pass on only the text of an error.
+     */
+    public boolean mentions(String text) {
+      ByJob cause = copiedCause();
+      return type.contains(text)
+          || line().contains(text)
+          || (cause != null && cause.mentions(text));
+    }
+
     String type() {
       return type;
     }

@@ -41,5 +41,8 @@ public final class ExitCode {
   /** The caller is not authenticated or lacks the required role ({@code EX_NOPERM}). */
   public static final int NOT_PERMITTED = 77;
 
+  /** A job has made the agent's process unusable. A new process works. */
+  public static final int NEEDS_RESTART = 78;
+
   private ExitCode() {}
 }

@@ -47,7 +47,11 @@ public final class Repeated implements Runnable {
     try {
       work.run();
     } catch (RuntimeException | Error e) {
-      log.error("could not {}; it will be tried again", what, e);
+      try {
+        log.error("could not {}; it will be tried again", what, e);
+      } catch (OutOfMemoryError ignored) {
+        // The schedule must outlast a heap that is full for a moment.
+      }
     }
   }
 }

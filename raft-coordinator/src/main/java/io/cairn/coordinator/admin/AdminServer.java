@@ -27,6 +27,7 @@ import io.cairn.coordinator.cluster.PeerClient;
 import io.cairn.coordinator.health.AgentAlarms;
 import io.cairn.coordinator.health.AlarmWatch;
 import io.cairn.coordinator.health.Certificates;
+import io.cairn.coordinator.health.CodeAlarms;
 import io.cairn.coordinator.health.HealthCheck;
 import io.cairn.coordinator.health.Links;
 import io.cairn.coordinator.health.OwnProbes;
@@ -385,7 +386,8 @@ public final class AdminServer implements AutoCloseable {
             fit.get().problem(),
             disk.map(Probe::trouble).orElse(null),
             progressQueries.standstills(),
-            progressQueries.allTroubles(),
+            CodeAlarms.after(
+                progressQueries.allTroubles(), live.codeWarnings(), cluster.replica().state()),
             links.failed(),
             live.refusals().of(cluster.replica().state()),
             AgentAlarms.troubles(live, cluster.replica().state()),

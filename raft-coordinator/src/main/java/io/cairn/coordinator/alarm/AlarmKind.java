@@ -55,8 +55,14 @@ public enum AlarmKind {
   LINK,
   /** An agent is lost. */
   AGENT_LOST,
-  /** An agent ran out of memory or crashed a short time ago, and is back. */
+  /** A job may have ended an agent's process a short time ago, and the agent is back. */
   AGENT_KILLED,
+  /** A task keeps running although it was cancelled. */
+  TASK_NOT_STOPPED,
+  /** A job has changed the default time zone or locale of an agent that runs other jobs. */
+  JVM_DEFAULTS_CHANGED,
+  /** Threads of a job keep running although its class loader is closed. */
+  THREADS_LEFT,
   /** No agent has room to be the standby of some of a job's tasks. */
   STANDBY_MISSING,
   /** A standby cannot copy the state of its tasks. */

@@ -22,6 +22,7 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.encoding.format.NewerFormat;
 import io.cairn.encoding.format.NewerFormatException;
 import io.cairn.protocol.FormatLevel;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,7 +121,8 @@ final class SnapshotReader {
         names,
         limits,
         start.oldLog(),
-        timeline);
+        timeline,
+        List.copyOf(start.kills()));
   }
 
   private void begin(SnapshotRecords.Header first) throws NewerFormatException {

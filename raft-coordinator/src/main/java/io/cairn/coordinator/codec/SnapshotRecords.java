@@ -8,6 +8,7 @@ import io.cairn.coordinator.checkpoint.member.RemovedMember;
 import io.cairn.coordinator.checkpoint.setting.SettingsChange;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
+import io.cairn.coordinator.checkpoint.state.AgentKill;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
@@ -86,7 +87,8 @@ final class SnapshotRecords {
       @Field(7) long nextRequest,
       @Field(8) long lastSettingsChange,
       @Field(value = 9, level = 2) int formatLevel,
-      @Field(value = 10, level = RuleLevel.OLD_LOGS) @Nullable OldLog oldLog) {}
+      @Field(value = 10, level = RuleLevel.OLD_LOGS) @Nullable OldLog oldLog,
+      @Field(value = 11, level = RuleLevel.LOGGED_KILLS) List<AgentKill.Logged> kills) {}
 
   /**
    * Two lists of a job's segments. The condemned segments are waiting to be deleted. The missing

@@ -45,7 +45,8 @@ final class SnapshotWriter {
             state.requests().next(),
             state.settings().last(),
             level,
-            state.oldLog()));
+            state.oldLog(),
+            state.kills()));
     putAll(state.agents().values());
     putAll(state.requests().answers().values());
     putAll(state.settings().changes().values());

@@ -5,6 +5,7 @@ import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.alarm.SupervisorAdvice;
 import io.cairn.coordinator.checkpoint.member.Symptom;
+import io.cairn.coordinator.checkpoint.state.AgentKill;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -16,6 +17,7 @@ import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.agents.AgentKills;
 import io.cairn.coordinator.sickness.Finding;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,14 +63,19 @@ public final class AgentAlarms {
    * are not excluded.
    */
   public static List<ReplicaInfo.AgentTrouble> troubles(LiveProgress live, ClusterState state) {
-    Map<AgentId, AgentKills.Kill> last = new LinkedHashMap<>();
-    live.kills().in(state).forEach(kill -> last.put(kill.agent(), kill));
+    Map<AgentId, AgentKills.Recent> last = new LinkedHashMap<>();
+    live.kills().in(state).forEach(recent -> last.put(recent.kill().process().agent(), recent));
     List<ReplicaInfo.AgentTrouble> all = new ArrayList<>();
-    for (AgentKills.Kill kill : last.values().stream().limit(MOST).toList()) {
-      List<String> jobs = names(state, job -> kill.suspects().contains(job.id()));
+    for (AgentKills.Recent recent : last.values().stream().limit(MOST).toList()) {
+      AgentKill kill = recent.kill();
+      List<String> jobs = names(state, job -> kill.countsAgainst(job.id()));
       all.add(
           new ReplicaInfo.AgentTrouble(
-              kill.agent().value(), kill.cause().name(), kill.agoMillis(), kill.why(), jobs));
+              kill.process().agent().value(),
+              kill.cause().name(),
+              recent.agoMillis(),
+              kill.why(),
+              jobs));
     }
     for (Finding finding : live.findings()) {
       AgentState agent = state.agent(new AgentId(finding.member()));
@@ -170,12 +177,15 @@ public final class AgentAlarms {
     return alarm.kind() == AlarmKind.AGENT_LOST && alarm.subject().equals(kill.agent());
   }
 
-  private static boolean hasCrashed(ReplicaInfo.AgentTrouble kill) {
-    return kill.kind().equals(AgentKills.Cause.CRASH.name());
+  private static AgentKill.Cause causeOf(ReplicaInfo.AgentTrouble kill) {
+    return Arrays.stream(AgentKill.Cause.values())
+        .filter(cause -> cause.name().equals(kill.kind()))
+        .findFirst()
+        .orElse(AgentKill.Cause.MEMORY);
   }
 
   private static String what(ReplicaInfo.AgentTrouble kill) {
-    return hasCrashed(kill) ? "crashed" : "ran out of memory";
+    return causeOf(kill).what();
   }
 
   private static String suspects(ReplicaInfo.AgentTrouble kill) {
@@ -183,7 +193,13 @@ public final class AgentAlarms {
   }
 
   private static String remedy(ReplicaInfo.AgentTrouble kill) {
-    return (hasCrashed(kill) ? "read the agent's crash report" : SupervisorAdvice.MORE_MEMORY)
-        + "; if one job is the cause, it will be held";
+    String step =
+        switch (causeOf(kill)) {
+          case MEMORY -> SupervisorAdvice.MORE_MEMORY;
+          case CRASH -> "read the agent's crash report";
+          case HEAP -> "look for a leak in its jobs, or raise its -Xmx";
+          case TASK -> "make that code end when it is interrupted";
+        };
+    return step + "; if one job is the cause, it will be held";
   }
 }

@@ -31,6 +31,7 @@ public record ActionKey(Kind kind, String subject) {
     EXCLUDE,
     READMIT,
     EVICT,
+    LOG_KILL,
     VERSION
   }
 

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.admin.answer.ReplicaInfo;
+import io.cairn.coordinator.checkpoint.state.AgentKill;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
@@ -14,6 +15,7 @@ import io.cairn.coordinator.inspection.KeyLookups;
 import io.cairn.coordinator.inspection.Taps;
 import io.cairn.coordinator.leader.agents.AgentKills;
 import io.cairn.coordinator.leader.agents.AgentTroubles;
+import io.cairn.coordinator.leader.agents.CodeWarnings;
 import io.cairn.coordinator.leader.agents.FailedLinks;
 import io.cairn.coordinator.leader.agents.RefusedAgents;
 import io.cairn.coordinator.leader.agents.StoreWarnings;
@@ -104,6 +106,7 @@ public final class LiveProgress implements AgentTroubles {
   private final FailedLinks links;
   private final RefusedAgents refusals = new RefusedAgents(System::nanoTime);
   private final AgentKills kills = new AgentKills(System::nanoTime);
+  private final CodeWarnings codeWarnings = new CodeWarnings();
   private volatile List<Finding> findings = List.of();
   private final RefusedDeletions deletions = new RefusedDeletions(System::nanoTime);
   private final ReportedProgress tasks = new ReportedProgress(System::nanoTime);
@@ -159,8 +162,18 @@ public final class LiveProgress implements AgentTroubles {
   }
 
   @Override
-  public List<AgentKills.Kill> killsIn(ClusterState state) {
+  public List<AgentKills.Recent> killsIn(ClusterState state) {
     return kills.in(state);
+  }
+
+  @Override
+  public Optional<AgentKill> unloggedKill(ClusterState state) {
+    return kills.unlogged(state);
+  }
+
+  /** Returns what the code of jobs has done to the processes of agents. */
+  public CodeWarnings codeWarnings() {
+    return codeWarnings;
   }
 
   /** Returns what is wrong with the agents, as the leader's loop has last judged it. */
@@ -289,6 +302,7 @@ public final class LiveProgress implements AgentTroubles {
     links.clear();
     refusals.clear();
     kills.clear();
+    codeWarnings.clear();
     findings = List.of();
     tasks.clear();
     taps.clear();

@@ -20,6 +20,7 @@ final class Reconciler {
     }
     LeaseDuties.plan(plan);
     HealthDuties.plan(plan);
+    KillDuties.plan(plan);
     for (JobState job : view.state().jobs().values()) {
       CheckpointDuties.plan(plan, job);
       ChangeDuties.plan(plan, job);

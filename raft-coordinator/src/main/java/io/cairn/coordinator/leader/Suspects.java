@@ -1,6 +1,7 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.rules.Slots;
+import io.cairn.coordinator.checkpoint.state.AgentKill;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,13 +22,14 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Finds the job that keeps killing its agents. The jobs of an agent share its process, so no
- * measurement can tell whose native memory it is. The jobs are told apart by placement instead.
- * Each job that ran on a {@linkplain AgentKills killed agent} is a suspect, and restarts apart from
- * the other suspects. A job is guilty when its last {@link #KILLS} kills have no other job in
- * common.
+ * measurement can tell whose memory it is. The jobs are told apart by placement instead. Each job
+ * that ran on a {@linkplain AgentKills killed agent} is a suspect, and restarts apart from the
+ * other suspects. A job is guilty when its last {@link #KILLS} kills have no other job in common.
+ * The kills of one attempt count as one.
  *
  * <p>After one kill, no job waits for an agent of its own, because a single kill may be an
  * accident. This class has no side effects.
@@ -40,46 +43,80 @@ final class Suspects {
    */
   static final long WAIT_MILLIS = 60_000;
 
+  /** A slower leak needs a longer turn to show itself, but no suspect waits longer than this. */
+  static final long LONGEST_WAIT_MILLIS = 300_000;
+
   private final LeaderView view;
 
   /** The kills of each suspect, oldest first. */
-  private final SortedMap<JobId, List<AgentKills.Kill>> kills = new TreeMap<>();
+  private final SortedMap<JobId, List<AgentKills.Recent>> kills;
+
+  /** The exits that each job's cancelled tasks have caused. They leave no doubt about the job. */
+  private final SortedMap<JobId, List<AgentKills.Recent>> exits;
 
   Suspects(LeaderView view) {
     this.view = view;
-    if (view.state().hasLevel(RuleLevel.AGENT_KILLS)) {
-      for (AgentKills.Kill kill : view.troubles().killsIn(view.state())) {
-        kill.suspects()
-            .forEach(job -> kills.computeIfAbsent(job, id -> new ArrayList<>()).add(kill));
-      }
-    }
+    List<AgentKills.Recent> all =
+        view.state().hasLevel(RuleLevel.AGENT_KILLS)
+            ? view.troubles().killsIn(view.state())
+            : List.of();
+    kills = bySuspect(all, cause -> cause != AgentKill.Cause.TASK);
+    exits = bySuspect(all, cause -> cause == AgentKill.Cause.TASK);
   }
 
-  /** Returns the ids of all suspects. */
+  private static SortedMap<JobId, List<AgentKills.Recent>> bySuspect(
+      List<AgentKills.Recent> all, Predicate<AgentKill.Cause> wanted) {
+    SortedMap<JobId, List<AgentKills.Recent>> series = new TreeMap<>();
+    Set<AgentKill.Suspect> counted = new HashSet<>();
+    for (AgentKills.Recent recent : all) {
+      for (AgentKill.Suspect suspect : recent.kill().suspects()) {
+        if (wanted.test(recent.kill().cause())
+            && (suspect.attempt() == 0 || counted.add(suspect))) {
+          series.computeIfAbsent(suspect.job(), id -> new ArrayList<>()).add(recent);
+        }
+      }
+    }
+    return series;
+  }
+
+  /** Returns the ids of the suspects that are placed apart. */
   Set<JobId> all() {
     return kills.keySet();
   }
 
   /** Returns the evidence if the job is guilty. */
   Optional<String> verdict(JobState job) {
-    List<AgentKills.Kill> own = kills.getOrDefault(job.id(), List.of());
-    if (own.size() < KILLS || tiedWith(own).size() > 1) {
-      return Optional.empty();
+    List<AgentKills.Recent> caused = exits.getOrDefault(job.id(), List.of());
+    if (caused.size() >= KILLS) {
+      return Optional.of(evidence(caused, " of this job"));
     }
-    AgentKills.Kill newest = own.get(own.size() - 1);
-    return Optional.of(
-        "%d agents %s, and only this job ran on all of them; the last was %s: %s"
-            .formatted(
-                KILLS,
-                newest.cause() == AgentKills.Cause.MEMORY ? "ran out of memory" : "crashed",
-                newest.agent(),
-                newest.why()));
+    List<AgentKills.Recent> own = kills.getOrDefault(job.id(), List.of());
+    return own.size() < KILLS || tiedWith(own).size() > 1
+        ? Optional.empty()
+        : Optional.of(evidence(own, ", and only this job ran on all of them"));
+  }
+
+  private static String evidence(List<AgentKills.Recent> series, String blame) {
+    AgentKill newest = series.get(series.size() - 1).kill();
+    return "%d agents %s%s; the last was %s: %s"
+        .formatted(KILLS, newest.cause().what(), blame, newest.process().agent(), newest.why());
   }
 
   /** Returns for how much longer the job may wait for agents of its own. */
   private long patienceMillis(JobState job) {
-    List<AgentKills.Kill> own = kills.getOrDefault(job.id(), List.of());
-    return own.size() < 2 ? 0 : Math.max(0, WAIT_MILLIS - own.get(own.size() - 1).agoMillis());
+    List<AgentKills.Recent> own = kills.getOrDefault(job.id(), List.of());
+    if (own.size() < 2) {
+      return 0;
+    }
+    long shortestGap = Long.MAX_VALUE;
+    for (int i = 1; i < own.size(); i++) {
+      shortestGap = Math.min(shortestGap, own.get(i - 1).agoMillis() - own.get(i).agoMillis());
+    }
+    long turn =
+        shortestGap >= LONGEST_WAIT_MILLIS
+            ? WAIT_MILLIS
+            : Math.max(WAIT_MILLIS, Math.min(LONGEST_WAIT_MILLIS, shortestGap * 3 / 2));
+    return Math.max(0, turn - own.get(own.size() - 1).agoMillis());
   }
 
   /**
@@ -96,7 +133,7 @@ final class Suspects {
     List<AgentState> agents = new ArrayList<>(view.available());
     int share = Math.max(1, agents.size() / kills.size());
     if (patienceMillis(job) > 0) {
-      List<AgentKills.Kill> own = kills.getOrDefault(job.id(), List.of());
+      List<AgentKills.Recent> own = kills.getOrDefault(job.id(), List.of());
       List<JobId> tied = tiedWith(own);
       // After each kill another one starts first, so that each gets to run without the others.
       JobState first = view.state().existing(tied.get(own.size() % tied.size()));
@@ -137,10 +174,10 @@ final class Suspects {
   }
 
   /** Returns the jobs that the last few of these kills have in common. */
-  private List<JobId> tiedWith(List<AgentKills.Kill> own) {
-    List<AgentKills.Kill> last = own.subList(Math.max(0, own.size() - KILLS), own.size());
+  private List<JobId> tiedWith(List<AgentKills.Recent> own) {
+    List<AgentKills.Recent> last = own.subList(Math.max(0, own.size() - KILLS), own.size());
     return all().stream()
-        .filter(id -> last.stream().allMatch(kill -> kill.suspects().contains(id)))
+        .filter(id -> last.stream().allMatch(recent -> recent.kill().countsAgainst(id)))
         .toList();
   }
 }

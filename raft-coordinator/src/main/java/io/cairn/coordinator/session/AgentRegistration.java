@@ -1,14 +1,17 @@
 package io.cairn.coordinator.session;
 
+import io.cairn.coordinator.checkpoint.event.AgentKilled;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
+import io.cairn.coordinator.checkpoint.state.AgentKill;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
-import io.cairn.coordinator.leader.agents.AgentKills;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.replication.Leadership;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
@@ -19,7 +22,7 @@ import io.cairn.protocol.v1.Member;
 import io.cairn.protocol.v1.ProcessEnd;
 import io.cairn.protocol.v1.Refused;
 import io.cairn.protocol.v1.Welcome;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -115,6 +118,7 @@ final class AgentRegistration {
       sessions.refuse(agent, Refused.Code.CODE_MALFORMED, String.valueOf(bad.getMessage()));
       return;
     }
+    List<Event> events = new ArrayList<>(List.of(event));
     AgentState known = replicated.state().agent(event.agent());
     if (known != null && known.nonce().equals(event.nonce())) {
       sessions.returns(known);
@@ -122,28 +126,33 @@ final class AgentRegistration {
         sessions.wasAlive();
       }
     } else if (known != null && hello.hasPreviousEnd()) {
-      recordEnd(known, hello.getPreviousEnd());
+      recordEnd(known, hello.getPreviousEnd()).ifPresent(events::add);
     }
     agent.registering();
     var unused =
         replicated
-            .propose(term, List.of(event))
+            .propose(term, events)
             .whenComplete(
                 (outcomes, error) -> owner.execute(() -> registered(agent, term, event, outcomes)));
   }
 
-  /** Records the end of an agent's last process, before its jobs can be placed on the new one. */
-  private void recordEnd(AgentState known, ProcessEnd end) {
-    if (end.getIncarnation() == known.incarnation().value()) {
-      sessions
-          .kills()
-          .reported(
-              new Placement(known.id(), known.incarnation()),
-              end.getCrashed() ? AgentKills.Cause.CRASH : AgentKills.Cause.MEMORY,
-              end.getWhy(),
-              new HashSet<>(end.getJobIdsList()),
-              replicated.state());
+  /**
+   * Records the end of an agent's last process, before its jobs can be placed on the new one. A
+   * proof is logged together with the registration, because no later leader would be told of it.
+   */
+  private Optional<Event> recordEnd(AgentState known, ProcessEnd end) {
+    if (end.getIncarnation() != known.incarnation().value()) {
+      return Optional.empty();
     }
+    ClusterState state = replicated.state();
+    AgentKill kill =
+        sessions
+            .kills()
+            .reported(
+                ProcessMessages.kill(new Placement(known.id(), known.incarnation()), end), state);
+    return kill.proven() && state.hasLevel(RuleLevel.LOGGED_KILLS)
+        ? Optional.of(new AgentKilled(kill))
+        : Optional.empty();
   }
 
   private void registered(

@@ -240,6 +240,9 @@ final class AgentSession {
   private void hearOfResources(
       AgentHeartbeat heartbeat, LiveProgress progress, ClusterState state) {
 
+    progress
+        .codeWarnings()
+        .put(self, ProcessMessages.warnings(agent(), heartbeat.getCodeWarningsList()));
     if (heartbeat.getMemoryShortage().isEmpty() || heartbeat.getLeaving()) {
       progress.kills().isSafe(self);
     } else {

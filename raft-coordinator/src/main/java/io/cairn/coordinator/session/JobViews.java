@@ -39,6 +39,10 @@ final class JobViews {
             .setCompletedCheckpoint(job.continuesFrom().value())
             .setDraining(job.draining() || hasStopped(job))
             .setHalted(isHalted(job.status()));
+    long cancellation = job.policy().get(Setting.CANCELLATION_TIMEOUT_MILLIS);
+    if (cancellation != Setting.CANCELLATION_TIMEOUT_MILLIS.usual()) {
+      view.setCancellationTimeoutMillis(cancellation);
+    }
     if (!ended && job.attempt() != null) {
       addRegions(view, job.attempt());
     }

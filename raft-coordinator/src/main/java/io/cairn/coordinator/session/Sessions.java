@@ -206,6 +206,7 @@ final class Sessions {
     leading = term;
     cache = new JobViewCache();
     progress.clear();
+    progress.kills().restore(replicated.state());
     retry();
   }
 
@@ -359,6 +360,8 @@ final class Sessions {
     liveness.retain(known);
     deaths.retain(known);
     progress.links().retain(known);
+    progress.kills().retain(known);
+    progress.codeWarnings().forgetGone(state);
 
     Predicate<JobId> running =
         jobId -> {

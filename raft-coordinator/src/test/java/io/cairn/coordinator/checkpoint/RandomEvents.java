@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint;
 
+import io.cairn.coordinator.checkpoint.event.AgentKilled;
 import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
@@ -10,6 +11,7 @@ import io.cairn.coordinator.checkpoint.member.Symptom;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
+import io.cairn.coordinator.checkpoint.state.AgentKill;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -106,7 +108,9 @@ final class RandomEvents {
       return new CheckpointsDeleted("d" + counter++, job.id(), which, chance(50));
     }
     if (newest && job.status() == JobStatus.RESTARTING && chance(3)) {
-      return new JobHeld(job.id(), job.attemptNumber(), "3 agents ran out of memory");
+      return counter++ % 2 == 0
+          ? new JobHeld(job.id(), job.attemptNumber(), "3 agents ran out of memory")
+          : killBy(job);
     }
     if (newest && chance(2) && job.attempt() != null) {
       return ofHealth(job, job.attempt().placement().get(0).agent());
@@ -229,5 +233,16 @@ final class RandomEvents {
 
   private boolean chance(int percent) {
     return random.nextInt(100) < percent;
+  }
+
+  private Event killBy(JobState job) {
+    var suspect = new AgentKill.Suspect(job.id(), job.attemptNumber().value());
+    return new AgentKilled(
+        new AgentKill(
+            job.attempt().placement().get(0),
+            AgentKill.Cause.HEAP,
+            chance(50),
+            "it was full",
+            List.of(suspect)));
   }
 }

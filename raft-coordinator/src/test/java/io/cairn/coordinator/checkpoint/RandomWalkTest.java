@@ -2,6 +2,7 @@ package io.cairn.coordinator.checkpoint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.cairn.coordinator.checkpoint.event.AgentKilled;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
@@ -79,7 +80,7 @@ class RandomWalkTest {
       Walk.run(noting, new RandomEvents(seed).atNewestLevel(), seed, EVENTS, new TransitionLog());
     }
     Set<Class<?>> missing = new HashSet<>(Set.of(VersionEvent.class.getPermittedSubclasses()));
-    missing.addAll(Set.of(CheckpointsDeleted.class, JobHeld.class));
+    missing.addAll(Set.of(CheckpointsDeleted.class, JobHeld.class, AgentKilled.class));
     missing.addAll(Set.of(HealthEvent.class.getPermittedSubclasses()));
     missing.removeAll(accepted);
     assertEquals(Set.of(), missing, "events that were never accepted");

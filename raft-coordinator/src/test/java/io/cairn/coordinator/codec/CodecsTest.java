@@ -196,7 +196,7 @@ class CodecsTest {
             record ->
                 Optional.of(
                     record instanceof SnapshotRecords.Header
-                        ? new SnapshotRecords.Header(3, "c", 0, 0, 0, 0, 0, 0, 0, null)
+                        ? new SnapshotRecords.Header(3, "c", 0, 0, 0, 0, 0, 0, 0, null, List.of())
                         : record));
     assertNewer(
         assertThrows(

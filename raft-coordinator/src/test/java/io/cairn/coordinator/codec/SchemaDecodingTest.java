@@ -102,6 +102,10 @@ class SchemaDecodingTest {
       read(event);
     }
     decoder.snapshot(snapshot(ExclusionFormatTest.state()));
+    for (Event event : KillFormatTest.events()) {
+      read(event);
+    }
+    decoder.snapshot(snapshot(KillFormatTest.state()));
     for (Event event : TimelineFormatTest.events()) {
       read(event);
     }

@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.AgentKilled;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.HealthEvent;
 import io.cairn.coordinator.checkpoint.event.JobHeld;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.setting.Setting;
+import io.cairn.coordinator.checkpoint.state.AgentKill;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -18,15 +21,21 @@ import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.leader.agents.AgentKills;
 import io.cairn.coordinator.leader.agents.AgentTroubles;
 import io.cairn.protocol.FormatLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the leader's plans against the rules, while one job kills each agent on which it runs. */
 final class SuspectsTest {
@@ -38,10 +47,13 @@ final class SuspectsTest {
   private final TreeMap<String, Long> downSince = new TreeMap<>();
   private int slots;
   private int lost;
+  private int level = FormatLevel.NEWEST;
+  private int maxRestarts = 1_000;
+  private boolean elections;
 
   private void cluster(int agents, int slotsEach, int jobs) {
     slots = slotsEach;
-    scenario.apply(new MemberEvent.FormatRaised(FormatLevel.NEWEST));
+    scenario.apply(new MemberEvent.FormatRaised(level));
     scenario.troubles =
         new AgentTroubles() {
           @Override
@@ -50,8 +62,13 @@ final class SuspectsTest {
           }
 
           @Override
-          public List<AgentKills.Kill> killsIn(ClusterState state) {
+          public List<AgentKills.Recent> killsIn(ClusterState state) {
             return kills.in(state);
+          }
+
+          @Override
+          public Optional<AgentKill> unloggedKill(ClusterState state) {
+            return kills.unlogged(state);
           }
         };
     for (int agent = 1; agent <= agents; agent++) {
@@ -60,7 +77,7 @@ final class SuspectsTest {
     JobSpec one =
         Scenario.spec(
             Scenario.policy(0, 5_000)
-                .with(Setting.MAX_RESTARTS, 1_000)
+                .with(Setting.MAX_RESTARTS, maxRestarts)
                 .with(Setting.RESTART_DOUBLINGS, 0));
     for (int job = 1; job <= jobs; job++) {
       scenario.apply(
@@ -83,8 +100,7 @@ final class SuspectsTest {
     scenario.copies(id, Map.of());
   }
 
-  /** Lets a second pass. If the killer runs, the agent of its first task runs out of memory. */
-  private void second(JobId killer) {
+  private void second() {
     seconds++;
     scenario.elapse(1_000);
     for (String agent : List.copyOf(downSince.keySet())) {
@@ -95,9 +111,29 @@ final class SuspectsTest {
     }
     for (int turn = 0; turn < 10; turn++) {
       scenario.proposals().stream()
-          .filter(event -> event instanceof Event.StartAttempt || event instanceof JobHeld)
+          .filter(
+              event ->
+                  event instanceof Event.StartAttempt
+                      || event instanceof JobHeld
+                      || event instanceof AgentKilled
+                      || event instanceof HealthEvent.TasksEvicted)
           .forEach(scenario::apply);
     }
+    if (elections) {
+      kills.clear();
+      kills.restore(scenario.state);
+    }
+  }
+
+  private void seconds(int count) {
+    for (int i = 0; i < count; i++) {
+      second();
+    }
+  }
+
+  /** Lets a second pass. If the killer runs, the agent of its first task runs out of memory. */
+  private void second(JobId killer) {
+    second();
     List<Placement> places = Slots.of(scenario.state.existing(killer));
     if (!places.isEmpty() && seconds % 3 == 0) {
       kills.isShortOfMemory(places.get(0), "it used 990 of 1000 MiB", scenario.state);
@@ -184,7 +220,123 @@ final class SuspectsTest {
       int before = lost;
       second(Scenario.JOB);
       assertNotEquals(JobStatus.HELD, scenario.job().status());
-      seconds += lost > before ? AgentKills.REMEMBERED.toSeconds() : 0;
+      seconds += lost > before ? AgentKill.REMEMBERED_MILLIS / 1_000 : 0;
     }
+  }
+
+  @Test
+  void theEvidenceSurvivesAnElectionInEverySecond() {
+    elections = true;
+    aHeldJobWaitsForAUserAndThenGetsThreeMoreChances();
+  }
+
+  @Test
+  void belowLevel14TheLeadersMemorySufficesAndNothingIsLogged() {
+    level = RuleLevel.AGENT_KILLS;
+    cluster(2, 8, 2);
+    assertOnlyHeld(Scenario.JOB, "at level 13");
+    assertEquals(List.of(), scenario.state.kills());
+  }
+
+  @Test
+  void theSearchUsesUpNoRestartsOfTheNeighbour() {
+    maxRestarts = 1;
+    cluster(1, 8, 2);
+    assertOnlyHeld(new JobId(2), "with one restart");
+  }
+
+  private List<Placement> processesOfTheJob() {
+    return Slots.of(scenario.job()).stream().distinct().toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void outagesOfSeveralAgentsCountAgainstNoJob(int shortOfMemory) {
+    cluster(3, 8, 1);
+    for (int outage = 0; outage < 4; outage++) {
+      seconds(20);
+      List<Placement> all = Stream.of("a1", "a2", "a3").map(scenario::place).toList();
+      all.forEach(kills::isSafe);
+      all.subList(0, shortOfMemory)
+          .forEach(one -> kills.isShortOfMemory(one, "steadily", scenario.state));
+      for (Placement one : all) {
+        lose(one);
+        second();
+      }
+      assertEquals(List.of(), kills.in(scenario.state));
+      assertTrue(scenario.state.kills().stream().allMatch(one -> one.kill().suspects().isEmpty()));
+    }
+    seconds(20);
+    assertEquals(JobStatus.DEPLOYING, scenario.job().status());
+  }
+
+  @Test
+  void aProcessThatComesBackWasNotKilled() {
+    cluster(2, 8, 1);
+    second();
+    Placement place = scenario.place("a1");
+    kills.isShortOfMemory(place, "steadily", scenario.state);
+    lose(place);
+    second();
+    assertEquals(1, scenario.state.kills().size());
+    scenario.apply(
+        new Event.RegisterAgent(place.agent(), "nonce-0", "a1", 1, slots, SalvageWait.NONE, ""));
+    second();
+    assertEquals(List.of(), scenario.state.kills());
+    assertEquals(List.of(), kills.in(scenario.state));
+  }
+
+  /** Returns what the next process will report if this one exits now. */
+  private AgentKill exitOf(Placement process, AgentKill.Cause cause) {
+    return new AgentKill(
+        process,
+        cause,
+        true,
+        "the evidence",
+        Slots.jobsOn(scenario.state, scenario.state.agent(process.agent())).stream()
+            .map(job -> new AgentKill.Suspect(job.id(), job.attemptNumber().value()))
+            .toList());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void provenKillsOfOneAttemptCountOnceAndTheThirdStopsTheRunningJob(AgentKill.Cause cause) {
+    cluster(3, 2, 1);
+    seconds(20);
+    for (int round = 0; round < Suspects.KILLS; round++) {
+      List<AgentKill> exits = processesOfTheJob().stream().map(one -> exitOf(one, cause)).toList();
+      assertTrue(exits.size() > 1, "the job runs on several agents in round " + round);
+      exits.forEach(exit -> lose(exit.process()));
+      seconds(20);
+      scenario.apply(
+          new Event.SettingsChanged(
+              "interval",
+              Scenario.JOB,
+              "ada",
+              0,
+              new TreeMap<>(Map.of(Setting.INTERVAL_MILLIS, 60_000L))));
+      assertEquals(JobStatus.DEPLOYING, scenario.job().status());
+      exits.forEach(exit -> kills.reported(exit, scenario.state));
+      second();
+    }
+    assertEquals(JobStatus.HELD, scenario.job().status());
+    assertTrue(
+        scenario.job().reason().startsWith("3 agents " + cause.what()), scenario.job().reason());
+  }
+
+  @Test
+  void aLeakThatTakesTwoMinutesIsFoundOnASingleAgent() {
+    cluster(1, 8, 2);
+    JobId leaking = new JobId(2);
+    for (int leaked = 0; seconds < 1_200; second()) {
+      if (!Slots.of(scenario.state.existing(leaking)).isEmpty() && ++leaked % 120 == 0) {
+        lose(
+            kills
+                .reported(exitOf(scenario.place("a1"), AgentKill.Cause.HEAP), scenario.state)
+                .process());
+      }
+    }
+    assertEquals(JobStatus.HELD, scenario.state.existing(leaking).status());
+    assertEquals(JobStatus.DEPLOYING, scenario.job().status());
   }
 }

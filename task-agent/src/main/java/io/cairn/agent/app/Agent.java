@@ -14,14 +14,16 @@ import io.cairn.agent.snapshot.LocalMirrors;
 import io.cairn.agent.snapshot.LocalSnapshots;
 import io.cairn.agent.snapshot.SnapshotPipeline;
 import io.cairn.agent.snapshot.TaskRestorer;
+import io.cairn.process.Daemons;
+import io.cairn.process.ExitCode;
 import io.cairn.process.FaultHandler;
 import io.cairn.process.HostPort;
 import io.cairn.process.Release;
-import io.cairn.process.Repeated;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.process.health.EssentialThreads;
 import io.cairn.process.history.HistoryWriter;
 import io.cairn.process.logging.JobLines;
+import io.cairn.process.logging.LogFields;
 import io.cairn.process.logging.QueuedLog;
 import io.cairn.process.metrics.Metrics;
 import io.cairn.process.security.Authentication;
@@ -92,7 +94,7 @@ public final class Agent implements AutoCloseable {
   private final Optional<Tls> tls;
   private final DataPlane dataPlane;
   private final SessionClient session;
-  private final StuckTasks stuck = new StuckTasks();
+  private final ProcessWatch process;
   private final SnapshotPipeline pipeline;
   private final MetricsPort metricsServer;
   private final HostServices services;
@@ -101,12 +103,15 @@ public final class Agent implements AutoCloseable {
   private boolean closed;
   private boolean stoppedWell;
 
-  private Agent(AgentConfig config, FaultHandler faults, OwnedResources resources)
+  private Agent(AgentConfig config, FaultHandler halting, OwnedResources resources)
       throws IOException {
     this.config = config;
     this.resources = resources;
     MemoryNeed.shortage(config.stateMemory().bytes()).ifPresent(log::warn);
     AgentDirectory directory = resources.own(takeDirectory());
+    process = new ProcessWatch(directory.lastRun(), HeapWatch.ofThisProcess());
+    process.start(config.id(), health, resources);
+    FaultHandler faults = process.heap().before(halting);
     tls = startTls();
     var unusedFiles = resources.own(config.security().followFiles());
     thread = essentialThread("agent", faults);
@@ -139,7 +144,7 @@ public final class Agent implements AutoCloseable {
             thread,
             System::nanoTime,
             listener);
-    shutdown = new AgentShutdown(thread, jobs, session, pipeline, stuck);
+    shutdown = new AgentShutdown(thread, jobs, session, pipeline, process.stuck());
     probes = new AgentProbes(listener::isRegistered, whose::owner, cluster::clusterId);
     whose.onLateResult(session::reportStoreOwner);
     var unusedWatch = resources.own(essential.start(metrics));
@@ -163,6 +168,11 @@ public final class Agent implements AutoCloseable {
     OwnedResources resources = new OwnedResources();
     try {
       Agent agent = new Agent(config, faults, resources);
+      var unused =
+          agent
+              .process
+              .overdue()
+              .thenAcceptAsync(agent::exitFor, work -> Daemons.of("exit", work).start());
       log.info("this agent runs Cairn {} on Java {}", Release.name(), Runtime.version());
       return agent;
     } catch (IOException | RuntimeException e) {
@@ -338,10 +348,9 @@ public final class Agent implements AutoCloseable {
         new SnapshotPipeline(config.id(), local, uploader, reporter, thread, workers),
         local,
         reporter,
-        stuck,
         room,
         health,
-        startRunRecord(directory),
+        process,
         config.slots(),
         meters,
         new PeerGrace(),
@@ -350,15 +359,6 @@ public final class Agent implements AutoCloseable {
         new ClientQuestions(System::nanoTime),
         new Diagnostics(config.dataDir(), meters::page),
         directory.work());
-  }
-
-  private RunRecord startRunRecord(AgentDirectory directory) {
-    RunRecord run = resources.own(new RunRecord(directory.lastRun(), MemoryWatch.ofThisProcess()));
-    var unused =
-        resources.own(
-            new Repeated("watch the memory", run::update)
-                .start("memory-watch", 0, RunRecord.UPDATE_MILLIS));
-    return run;
   }
 
   private JobLoaders loaders(JobJars jars, WorkerPool workers) {
@@ -386,7 +386,7 @@ public final class Agent implements AutoCloseable {
   private AgentHello hello() {
     AgentHello.Builder hello = AgentHello.newBuilder();
     // The JVM writes its report into the working directory, or else into /tmp.
-    services
+    process
         .run()
         .previousEnd(List.of(Path.of(""), Path.of("/tmp")))
         .ifPresent(hello::setPreviousEnd);
@@ -426,6 +426,23 @@ public final class Agent implements AutoCloseable {
   /** Returns a future that completes with an exit code and a reason when the agent must exit. */
   CompletableFuture<AgentSessionListener.AgentEnd> ended() {
     return ended;
+  }
+
+  /** Stops as after SIGTERM, but with an exit code at which the supervisor starts a new process. */
+  private void exitFor(StuckTasks.Overdue task) {
+    String why = "a cancelled task has not ended within cancellationTimeoutMillis: " + task.why();
+    log.atError()
+        .addKeyValue(LogFields.JOB, task.jobId())
+        .log("this agent restarts, because {}", why);
+    var end = new AgentSessionListener.AgentEnd(ExitCode.NEEDS_RESTART, why);
+    // No supervisor limits this stop, and the task may hold a lock that a step needs.
+    long seconds = Math.max(config.stopTimeout().toSeconds(), AgentShutdown.LAST_STEPS.toSeconds());
+    var unused = ended.completeOnTimeout(end, seconds, TimeUnit.SECONDS);
+    process.run().exitsForTask(task.jobId(), task.attempt(), task.why());
+    moveTasksAway();
+    // The components stay open, because the task may still be using their native memory.
+    var unusedResult = shutdown.stopTasks(!ended.isDone());
+    ended.complete(end);
   }
 
   private void report(Report report) {

@@ -19,9 +19,9 @@ public final class AgentMain {
   private AgentMain() {}
 
   /**
-   * Runs an agent until it gets SIGTERM or is permanently refused by a coordinator. The method
-   * prints one line on standard output when the agent is ready, and one line on standard error if
-   * the agent fails.
+   * Runs an agent until it gets SIGTERM, needs a new process, or is permanently refused by a
+   * coordinator. The method prints one line on standard output when the agent is ready, and one
+   * line on standard error if the agent fails.
    *
    * @param configFile the YAML file; see {@link AgentConfig}
    * @return the process's exit code
@@ -48,6 +48,10 @@ public final class AgentMain {
         agent.warmUp();
         AgentSessionListener.AgentEnd end = agent.ended().get();
         LastLine.print("agent " + config.id() + " ends: " + end.reason());
+        if (end.exitCode() == ExitCode.NEEDS_RESTART) {
+          // A job's shutdown hooks might wait for the task that does not end.
+          Runtime.getRuntime().halt(end.exitCode());
+        }
         return end.exitCode();
       }
     } catch (ConfigException e) {

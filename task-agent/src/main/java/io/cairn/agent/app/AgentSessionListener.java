@@ -15,6 +15,7 @@ import io.cairn.protocol.v1.AlignmentProgress;
 import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.protocol.v1.ClientAnswer;
 import io.cairn.protocol.v1.ClientQuestion;
+import io.cairn.protocol.v1.CodeWarning;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.DiagnosticQuestion;
 import io.cairn.protocol.v1.FailedLink;
@@ -74,7 +75,7 @@ final class AgentSessionListener implements SessionListener {
   private final FaultHandler faults;
   private final DataConnections connections;
   private final OwnHealth health;
-  private final StuckTasks stuck;
+  private final ProcessWatch process;
   private final DiskSpace room;
   private final RunRecord run;
   private final PeerGrace grace;
@@ -118,9 +119,9 @@ final class AgentSessionListener implements SessionListener {
     this.faults = faults;
     this.connections = services.runtime().dataPlane().connections();
     this.health = services.health();
-    this.stuck = services.stuck();
+    this.process = services.process();
     this.room = services.room();
-    this.run = services.run();
+    this.run = process.run();
     this.grace = services.grace();
     this.lines = services.lines();
     this.end = end;
@@ -201,13 +202,13 @@ final class AgentSessionListener implements SessionListener {
   @Override
   public void deploy(Deploy deploy) {
     jobs.deploy(deploy);
-    run.hosts(jobs.jobIds());
+    process.hosts(jobs.hosted());
   }
 
   @Override
   public void view(JobView view) {
     jobs.view(view);
-    run.hosts(jobs.jobIds());
+    process.hosts(jobs.hosted());
   }
 
   @Override
@@ -279,7 +280,12 @@ final class AgentSessionListener implements SessionListener {
 
   @Override
   public int stuckTasks() {
-    return stuck.count();
+    return process.stuck().count();
+  }
+
+  @Override
+  public List<CodeWarning> codeWarnings() {
+    return process.warnings();
   }
 
   @Override

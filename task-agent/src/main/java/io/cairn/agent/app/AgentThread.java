@@ -46,7 +46,17 @@ final class AgentThread extends ScheduledThreadPoolExecutor {
       failure = failureOf(future);
     }
     if (failure != null) {
-      faults.halt("the thread '" + name + "' failed: " + failure, failure);
+      halt(faults, name, failure);
+    }
+  }
+
+  /** Reports the failure of a thread, even if no memory is left for the message. */
+  static void halt(FaultHandler faults, String thread, Throwable failure) {
+    String what = thread;
+    try {
+      what = "the thread '" + thread + "' failed: " + failure;
+    } finally {
+      faults.halt(what, failure);
     }
   }
 
@@ -56,6 +66,8 @@ final class AgentThread extends ScheduledThreadPoolExecutor {
       return null;
     } catch (ExecutionException e) {
       return e.getCause();
+    } catch (OutOfMemoryError e) { // There is no room to wrap the failure.
+      return e;
     } catch (CancellationException e) {
       return null;
     } catch (InterruptedException e) {

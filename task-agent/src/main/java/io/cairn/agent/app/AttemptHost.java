@@ -2,7 +2,6 @@ package io.cairn.agent.app;
 
 import io.cairn.agent.JobAttempts;
 import io.cairn.agent.OneLine;
-import io.cairn.agent.Stacks;
 import io.cairn.agent.Thrown;
 import io.cairn.agent.code.DeploymentException;
 import io.cairn.agent.code.SharedCode;
@@ -12,7 +11,6 @@ import io.cairn.agent.runtime.SampledChain;
 import io.cairn.agent.runtime.TaskFailure;
 import io.cairn.agent.snapshot.AttemptDirectories;
 import io.cairn.agent.snapshot.CopyId;
-import io.cairn.agent.snapshot.Directories;
 import io.cairn.agent.task.TapPoint;
 import io.cairn.agent.task.exchange.AligningTask;
 import io.cairn.process.PrivateText;
@@ -25,8 +23,6 @@ import io.cairn.protocol.v1.RunningCheckpoint;
 import io.cairn.protocol.v1.TaskPlace;
 import io.cairn.protocol.v1.UploadProgress;
 import io.cairn.storage.state.IncompatibleStateException;
-import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,11 +47,6 @@ import org.slf4j.LoggerFactory;
 final class AttemptHost implements HostedJobs.Host {
 
   private static final Logger log = LoggerFactory.getLogger(AttemptHost.class);
-
-  /**
-   * How long to wait for the tasks to stop. User code that has not returned by then is abandoned.
-   */
-  private static final Duration STOP_WITHIN = Duration.ofSeconds(10);
 
   private static final long WATCH_MILLIS = 1_000;
 
@@ -147,7 +138,7 @@ final class AttemptHost implements HostedJobs.Host {
    * worker thread.
    */
   private void prepare() {
-    int held = services.stuck().count();
+    int held = services.process().stuck().count();
     if (held > 0 && held + DeploymentSlots.on(services.agentId(), deploy) > services.slots()) {
       String reason =
           held
@@ -156,7 +147,7 @@ final class AttemptHost implements HostedJobs.Host {
               + " slots of agent "
               + services.agentId()
               + " are held by user code that does not end; restart the agent: "
-              + services.stuck().example();
+              + services.process().stuck().example();
       services.agentThread().execute(() -> failed(new TaskFailure(-1, reason, false)));
       return;
     }
@@ -409,12 +400,35 @@ final class AttemptHost implements HostedJobs.Host {
                   TimeUnit.MILLISECONDS);
     } else {
       distrustLocalFiles();
-      if (code != null) {
-        code.classes().failed();
+      if (failure.thrown() instanceof Thrown.ByJob thrown) {
+        if (code != null) {
+          code.classes().failed(thrown);
+        }
+        if (thrown.mentions("OutOfMemoryError")) {
+          services.process().heap().taskRanOut();
+        }
       }
-      services.reporter().reportFailed(blamed, failure, damagedCheckpoint, failure.incurable());
+      reportOnceHeapHasRoom(blamed, failure, damagedCheckpoint);
     }
     clear();
+  }
+
+  /**
+   * An exhausted heap makes the tasks of any job fail. If it stays so, the agent exits, and the
+   * failure must count neither against this job nor against this agent's health.
+   */
+  private void reportOnceHeapHasRoom(HostedTask blamed, TaskFailure failure, long damaged) {
+    if (!services.process().heap().isExhausted()) {
+      services.reporter().reportFailed(blamed, failure, damaged, failure.incurable());
+    } else if (state == State.FAILED) {
+      var unused =
+          services
+              .agentThread()
+              .schedule(
+                  () -> reportOnceHeapHasRoom(blamed, failure, damaged),
+                  WATCH_MILLIS,
+                  TimeUnit.MILLISECONDS);
+    }
   }
 
   private void distrustLocalFiles() {
@@ -441,59 +455,20 @@ final class AttemptHost implements HostedJobs.Host {
       return; // If tasks are still being started, this method is called again afterwards.
     }
     cleared = true;
-    AttemptRuntime ended = runtime;
-    SharedCode.Use loaded = code;
+    AttemptCleanup cleanup = new AttemptCleanup(deploy, services, directories, runtime, code);
+    long timeoutMillis = StuckTasks.timeoutMillis(view);
+    // This object lives until the leader has reacted, and must not keep the operators' memory.
+    runtime = null;
+    code = null;
     services
         .workers()
         .execute(
             () -> {
               try {
-                clear(ended, loaded);
+                cleanup.run(tasks.values(), timeoutMillis);
               } finally {
                 stopped.complete(null); // the next attempt waits for this future
               }
             });
-  }
-
-  private void clear(@Nullable AttemptRuntime ended, SharedCode.@Nullable Use loaded) {
-    if (ended != null) {
-      services.meters().ended(ended);
-    }
-    boolean clean = ended == null || ended.stop(STOP_WITHIN);
-    tasks.values().forEach(services.reporter()::stopped);
-    if (clean || ended == null) {
-      try {
-        if (loaded != null) {
-          loaded.close();
-        }
-        Directories.delete(directories.root());
-      } catch (IOException e) {
-        log.atWarn()
-            .addKeyValue(LogFields.JOB, jobId())
-            .log("cannot clean up after job-{} attempt {}: {}", jobId(), attempt(), OneLine.of(e));
-      }
-    } else {
-      if (loaded != null) {
-        loaded.classes().retire();
-      }
-      leaveBehind(ended);
-    }
-  }
-
-  private void leaveBehind(AttemptRuntime ended) {
-    List<Thread> left = ended.alive();
-    services.stuck().add(left);
-    for (Thread thread : left) {
-      log.warn(
-          "job-{} attempt {}: user code has not ended within {} s, and keeps its slot until it"
-              + " does or this agent is restarted: {}",
-          jobId(),
-          attempt(),
-          STOP_WITHIN.toSeconds(),
-          Stacks.inFull(thread));
-      services
-          .reporter()
-          .stuck(jobId(), attempt(), "left-behind", thread.getName(), Stacks.inShort(thread));
-    }
   }
 }

@@ -220,11 +220,6 @@ public final class HostedJobs {
     return hosts.values().stream().flatMap(regions -> regions.values().stream());
   }
 
-  /** Returns the ids of the jobs that have tasks on this agent. */
-  List<Long> jobIds() {
-    return List.copyOf(hosts.keySet());
-  }
-
   /** Returns the attempts on this agent, for the heartbeat. */
   public List<HostedAttempt> hosted() {
     return all()

@@ -66,6 +66,11 @@ final class OwnHealth {
     uploadedBytes = running.stream().mapToLong(UploadProgress::getUploadedBytes).sum();
   }
 
+  /** Returns whether the disk or the blob store fails at the moment. */
+  boolean hasOutage() {
+    return disk.reading().isFailing() || store.reading().isFailing();
+  }
+
   OwnProbes report() {
     return ProbeReports.of(
             overload.discounted(disk.reading()),

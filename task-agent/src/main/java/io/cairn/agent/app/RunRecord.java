@@ -1,6 +1,8 @@
 package io.cairn.agent.app;
 
+import io.cairn.protocol.v1.HostedAttempt;
 import io.cairn.protocol.v1.ProcessEnd;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -8,22 +10,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a file from which the agent's next process can tell how this one has ended. The file says
- * which jobs run here, and whether memory is short. It is rewritten when that changes, and deleted
- * when the agent stops in good order. It need not be durable, because a machine that has been
- * restarted has not killed the agent for a job's sake. This class is thread-safe.
+ * which jobs run here, whether memory is short, and why the process ends itself. It is rewritten
+ * when that changes, and deleted when the agent stops in good order. It need not be durable,
+ * because a machine that has been restarted has not killed the agent for a job's sake. This class
+ * is thread-safe.
  */
 final class RunRecord implements AutoCloseable {
   /** How often {@link #update} should be called. A leak can take a gigabyte in a second. */
@@ -40,24 +46,36 @@ final class RunRecord implements AutoCloseable {
   private static final Pattern THREAD_OF_JOB =
       Pattern.compile("(?m)^Current thread .*JavaThread \"job-([0-9]{1,18})/");
 
+  /** These bytes are appended to the open file, because nothing else works without a heap. */
+  private static final byte[] HEAP_EXIT = "\nexit=EXIT_HEAP".getBytes(StandardCharsets.UTF_8);
+
+  private static final long HEAP_MIB = Runtime.getRuntime().maxMemory() >> 20;
+  private static final String HEAP_SHORTAGE = "its heap of " + HEAP_MIB + " MiB was exhausted";
+
   private final Path file;
+  private final BooleanSupplier heapIsExhausted;
   private final MemoryWatch memory;
   private final long startedMillis = System.currentTimeMillis();
 
   private volatile long incarnation;
-  private volatile List<Long> hosted = List.of();
+  private volatile List<HostedAttempt> hosted = List.of();
 
-  /** The jobs that are here, or have been here since memory became short. */
-  private final Set<Long> suspects = new TreeSet<>();
+  /** The attempt of each job that is here, or has been here since memory became short. */
+  private final Map<Long, Long> suspects = new TreeMap<>();
 
   private long updates;
   private String kernelKills = "";
   private String written = "";
+  private volatile @Nullable FileOutputStream open;
+  private volatile boolean heapExit;
+
+  /** Whether the file has its last content, or has been deleted. */
   private boolean closed;
 
-  RunRecord(Path file, MemoryWatch memory) {
+  RunRecord(Path file, MemoryWatch memory, BooleanSupplier heapIsExhausted) {
     this.file = file;
     this.memory = memory;
+    this.heapIsExhausted = heapIsExhausted;
   }
 
   /** Notes the number that the leader has given this process. It never blocks. */
@@ -66,13 +84,13 @@ final class RunRecord implements AutoCloseable {
   }
 
   /** Notes the jobs that have tasks here. It never blocks. */
-  void hosts(List<Long> jobIds) {
-    hosted = jobIds;
+  void hosts(List<HostedAttempt> attempts) {
+    hosted = attempts;
   }
 
-  /** Returns the result of {@link MemoryWatch#shortage}. It never blocks. */
+  /** Returns which memory is short, or else an empty string. It never blocks. */
   String memoryShortage() {
-    return memory.shortage();
+    return heapIsExhausted.getAsBoolean() ? HEAP_SHORTAGE : memory.shortage();
   }
 
   /**
@@ -83,33 +101,84 @@ final class RunRecord implements AutoCloseable {
     if (updates++ % UPDATES_PER_COUNT == 0) {
       kernelKills = memory.kernelKills();
     }
-    if (memory.shortage().isEmpty()) {
+    if (memoryShortage().isEmpty()) {
       suspects.clear();
     }
-    suspects.addAll(hosted);
+    hosted.forEach(one -> suspects.merge(one.getJobId(), one.getAttempt(), Math::max));
+    write("shortage=" + memoryShortage());
+  }
+
+  /**
+   * Records that the process ends because its heap stays exhausted. It allocates nothing, and does
+   * not wait for an update, which may be waiting for memory.
+   */
+  void exitsForHeap() throws IOException {
+    heapExit = true;
+    FileOutputStream out = open;
+    if (out != null) {
+      out.write(HEAP_EXIT);
+    }
+  }
+
+  /** Records that the process ends because a cancelled task of this attempt does not. */
+  synchronized void exitsForTask(long jobId, long attempt, String why) {
+    suspects.clear();
+    suspects.put(jobId, attempt);
+    write("exit=EXIT_TASK\nwhy=" + why.replaceAll("[^ -~]|\\\\", "?"));
+    closed = true;
+  }
+
+  private void write(String lastLines) {
     String text =
         String.join(
             "\n",
             "pid=" + ProcessHandle.current().pid(),
             "startedMillis=" + startedMillis,
             "incarnation=" + incarnation,
-            "jobs=" + suspects.stream().map(String::valueOf).collect(Collectors.joining(",")),
+            "jobs=" + joined(suspects.keySet()),
+            "attempts=" + joined(suspects.values()),
             "kernelKills=" + kernelKills,
-            "shortage=" + memory.shortage());
-    if (!closed && incarnation > 0 && !text.equals(written)) {
+            "heapMib=" + HEAP_MIB,
+            lastLines);
+    if (!closed && !heapExit && incarnation > 0 && !text.equals(written)) {
       try {
         Path next = Files.writeString(file.resolveSibling(file.getFileName() + ".new"), text);
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-        written = text;
+        // The file is opened first, because the heap may run out at any of these steps.
+        FileOutputStream spare = new FileOutputStream(next.toFile(), true);
+        try {
+          Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+          FileOutputStream old = open;
+          open = spare;
+          spare = old;
+          written = text;
+          if (heapExit) {
+            exitsForHeap(); // It may have written to the replaced file.
+          }
+        } finally {
+          if (spare != null) {
+            spare.close();
+          }
+        }
       } catch (IOException e) {
         log.debug("cannot write {}: {}", file, e.toString()); // The tasks report a full disk.
       }
     }
   }
 
+  private static String joined(Collection<Long> numbers) {
+    return numbers.stream().map(String::valueOf).collect(Collectors.joining(","));
+  }
+
+  private static List<Long> numbers(String joined) {
+    return Arrays.stream(joined.split(",", -1))
+        .filter(one -> !one.isEmpty())
+        .map(Long::valueOf)
+        .toList();
+  }
+
   /**
    * Finds out from the file how the previous process has ended, and logs that. The result is empty
-   * unless there is evidence for a lack of memory or for a crash.
+   * unless there is evidence that a job may have caused the end.
    *
    * @param reportDirectories where the JVM may have written the report of a crash
    */
@@ -119,21 +188,35 @@ final class RunRecord implements AutoCloseable {
       before.load(in);
       ProcessEnd.Builder end =
           ProcessEnd.newBuilder().setIncarnation(Long.parseLong(before.getProperty("incarnation")));
-      Arrays.stream(before.getProperty("jobs", "").split(",", -1))
-          .filter(id -> !id.isEmpty())
-          .forEach(id -> end.addJobIds(Long.parseLong(id)));
-      if (!addCrash(end, before, reportDirectories) && !addShortage(end, before)) {
+      end.addAllJobIds(numbers(before.getProperty("jobs", "")));
+      end.addAllAttempts(numbers(before.getProperty("attempts", "")));
+      if (!addExit(end, before)
+          && !addCrash(end, before, reportDirectories)
+          && !addShortage(end, before)) {
         return Optional.empty();
       }
       log.warn(
           "this agent's previous process {}: {}; it ran the jobs {}",
-          end.getCrashed() ? "crashed" : "ran out of memory",
+          end.getCrashed()
+              ? "crashed"
+              : end.getExit() == ProcessEnd.Exit.EXIT_TASK ? "exited" : "ran out of memory",
           end.getWhy(),
           end.getJobIdsList());
       return Optional.of(end.build());
     } catch (IOException | IllegalArgumentException missingOrDamaged) {
       return Optional.empty();
     }
+  }
+
+  private static boolean addExit(ProcessEnd.Builder end, Properties before) {
+    String exit = before.getProperty("exit");
+    if (exit != null) {
+      String ofHeap = "its heap of " + before.getProperty("heapMib") + " MiB stayed exhausted";
+      end.setExit(ProcessEnd.Exit.valueOf(exit))
+          .setProven(true)
+          .setWhy(before.getProperty("why", ofHeap));
+    }
+    return exit != null;
   }
 
   private boolean addShortage(ProcessEnd.Builder end, Properties before) {
@@ -151,7 +234,8 @@ final class RunRecord implements AutoCloseable {
       }
       return false;
     }
-    end.setWhy(shortage + (killed ? ", and the kernel killed it" : " when it ended"));
+    end.setProven(killed)
+        .setWhy(shortage + (killed ? ", and the kernel killed it" : " when it ended"));
     return true;
   }
 
@@ -165,10 +249,14 @@ final class RunRecord implements AutoCloseable {
         try (InputStream in = Files.newInputStream(report)) {
           String head = new String(in.readNBytes(REPORT_HEAD_BYTES), StandardCharsets.ISO_8859_1);
           end.setCrashed(!head.contains("There is insufficient memory"))
+              .setProven(true)
               .setWhy("the JVM's report is " + report);
           Matcher thread = THREAD_OF_JOB.matcher(head);
           if (end.getCrashed() && thread.find()) {
-            end.clearJobIds().addJobIds(Long.parseLong(thread.group(1)));
+            long job = Long.parseLong(thread.group(1));
+            int at = end.getJobIdsList().indexOf(job);
+            long attempt = at >= 0 && at < end.getAttemptsCount() ? end.getAttempts(at) : 0;
+            end.clearJobIds().addJobIds(job).clearAttempts().addAttempts(attempt);
           }
           return true;
         }
@@ -179,8 +267,12 @@ final class RunRecord implements AutoCloseable {
 
   @Override
   public synchronized void close() throws IOException {
+    boolean orderly = !closed && !heapExit && incarnation > 0;
     closed = true;
-    if (incarnation > 0) {
+    if (open != null) {
+      open.close();
+    }
+    if (orderly) {
       Files.deleteIfExists(file);
     }
   }

@@ -43,8 +43,7 @@ final class WorkerPool extends ThreadPoolExecutor {
       Thread thread = new Thread(group, task, name + "-" + number.incrementAndGet(), 0, false);
       thread.setContextClassLoader(WorkerPool.class.getClassLoader());
       thread.setDaemon(true);
-      thread.setUncaughtExceptionHandler(
-          (t, e) -> faults.halt("the thread '" + t.getName() + "' failed: " + e, e));
+      thread.setUncaughtExceptionHandler((t, e) -> AgentThread.halt(faults, t.getName(), e));
       return thread;
     };
   }

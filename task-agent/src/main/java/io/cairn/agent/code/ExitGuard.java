@@ -13,7 +13,8 @@ import org.objectweb.asm.Opcodes;
 /**
  * Rewrites a job's classes so that they cannot end the agent's process, which also runs the tasks
  * of other jobs. Calls of {@code System.exit}, {@code Runtime.exit} and {@code Runtime.halt} throw
- * an exception instead. Only this job then fails, with a reason that explains why. Any thread may
+ * an exception instead. Only this job then fails, with a reason that explains why. Calls that set
+ * the default time zone or locale stay, but are reported to {@link JvmDefaults}. Any thread may
  * call this class.
  */
 final class ExitGuard {
@@ -26,16 +27,22 @@ final class ExitGuard {
       "a job may not end the agent's process, which also runs the tasks of other jobs";
 
   /**
-   * The constant pool entries for the method names {@code exit} and {@code halt}. A class that
-   * calls one of these methods must contain the entry for that name. Few other classes contain
-   * either entry, so most classes need not be parsed.
+   * The constant pool entries for the names of the methods in question. A class that calls one of
+   * these methods must contain the entry for that name. Few other classes contain such an entry, so
+   * most classes need not be parsed.
    */
   private static final Map<String, byte[]> NAMES =
-      Map.of("exit", name("exit"), "halt", name("halt"));
+      Map.of("exit", name("exit"), "halt", name("halt"), "setDefault", name("setDefault"));
+
+  /** The method of {@link JvmDefaults} that follows {@code setDefault} of each class. */
+  private static final Map<String, String> REPORTS =
+      Map.of("java/util/TimeZone", "timeZoneWasSet", "java/util/Locale", "localeWasSet");
 
   private ExitGuard() {}
 
-  /** Returns the rewritten class, or null if the class has no call that would end the process. */
+  /**
+   * Returns the rewritten class, or null if the class has no call that concerns the whole process.
+   */
   static byte @Nullable [] guarded(byte[] code) {
     if (NAMES.values().stream().noneMatch(name -> holds(code, name))) {
       return null;
@@ -45,7 +52,7 @@ final class ExitGuard {
       ClassWriter writer = new ClassWriter(reader, 0);
       Rewriter rewriter = new Rewriter(writer);
       reader.accept(rewriter, 0);
-      return rewriter.ends ? writer.toByteArray() : null;
+      return rewriter.ends || rewriter.setsDefault ? writer.toByteArray() : null;
     } catch (RuntimeException e) {
       // the class file is invalid or too new, which the JVM will report
       return null;
@@ -84,6 +91,7 @@ final class ExitGuard {
     private String self = "";
     private boolean isInterface;
     boolean ends;
+    boolean setsDefault;
 
     Rewriter(ClassVisitor next) {
       super(Opcodes.ASM9, next);
@@ -120,6 +128,15 @@ final class ExitGuard {
             super.visitMethodInsn(Opcodes.INVOKESTATIC, self, HELPER, helper, isInterface);
           } else {
             super.visitMethodInsn(opcode, owner, called, type, ofInterface);
+          }
+          if (called.equals("setDefault") && REPORTS.containsKey(owner)) {
+            setsDefault = true;
+            super.visitMethodInsn(
+                Opcodes.INVOKESTATIC,
+                JvmDefaults.class.getName().replace('.', '/'),
+                REPORTS.get(owner),
+                "()V",
+                false);
           }
         }
 

@@ -44,7 +44,12 @@ public final class JobClassLoader extends URLClassLoader implements JobCodeLoade
 
   private static final List<String> SHARED =
       List.of(
-          "io.cairn.api.", "io.cairn.formats.", "io.cairn.storage.blob.", LOGGING, "org.rocksdb.");
+          "io.cairn.api.",
+          "io.cairn.formats.",
+          "io.cairn.storage.blob.",
+          LOGGING,
+          "org.rocksdb.",
+          JvmDefaults.class.getName());
 
   /** The loaders that are not closed yet. */
   private static final Set<JobClassLoader> OPEN = ConcurrentHashMap.newKeySet();
@@ -92,6 +97,10 @@ public final class JobClassLoader extends URLClassLoader implements JobCodeLoade
   @Override
   public long jobId() {
     return jobId;
+  }
+
+  boolean isClosed() {
+    return !OPEN.contains(this);
   }
 
   /** Searches all open loaders for a class with this name that has already been loaded. */

@@ -1,6 +1,8 @@
 package io.cairn.agent.code;
 
+import io.cairn.agent.Thrown;
 import io.cairn.agent.runtime.ReleaseHooks;
+import io.cairn.protocol.v1.CheckpointPolicy;
 import io.cairn.protocol.v1.JobSpec;
 import io.cairn.protocol.v1.Library;
 import java.io.IOException;
@@ -10,6 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -22,15 +26,18 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A library is a jar that a job needs besides its own jar. A job without libraries gets a new
  * loader for each deployment. A job with libraries keeps its loader when it restarts, because
- * loading and compiling the thousands of classes of a large framework again would take seconds. The
- * static fields of the job's classes therefore survive a restart. A loader is never shared between
- * jobs. A loader is <em>retired</em>, so that the next deployment gets a new one:
+ * loading and compiling the thousands of classes of a large framework again would take seconds.
+ * Also, the JVM lets only one loader have a native library, and each new loader would start the
+ * threads in static fields again. The static fields of the job's classes therefore survive a
+ * restart. A loader is never shared between jobs. A loader is <em>retired</em>, so that the next
+ * deployment gets a new one:
  *
  * <ul>
  *   <li>when the job is deployed with other code or other arguments;
- *   <li>when the job has ended, or has had no task here for {@link #IDLE};
- *   <li>when the job's code could not be loaded, or has left a task behind that does not end;
- *   <li>after {@link #MAX_FAILURES} failures of the job's tasks on this agent.
+ *   <li>when the job has ended, or has had no task here for {@link #IDLE} and for longer than a
+ *       restart can take;
+ *   <li>when the initialization of a class has failed, which the JVM never tries again;
+ *   <li>when a task has not ended within its cancellation timeout.
  * </ul>
  *
  * <p>A retired loader is closed as soon as no task uses it.
@@ -43,15 +50,17 @@ public final class JobLoaders implements AutoCloseable {
    */
   public static final Duration IDLE = Duration.ofMinutes(2);
 
-  /**
-   * The number of task failures after which a loader is retired. The cause of a failure may be in
-   * the loader, such as a class whose initialization has failed. With this limit, such a cause
-   * costs one further restart, and a single failure does not force the classes to be reloaded.
-   */
-  static final int MAX_FAILURES = 2;
+  /** A long restart delay keeps an unused loader for at most this time. */
+  private static final Duration LONGEST_IDLE = Duration.ofHours(2);
+
+  /** The number of doublings in a policy that names none. */
+  private static final int USUAL_DOUBLINGS = 5;
 
   private final JobJars jars;
   private final LongSupplier nanoClock;
+
+  /** Whether a job has failed because another loader has its native library. */
+  private final AtomicBoolean libraryIsTaken = new AtomicBoolean();
 
   /** The loaders that are not retired, by job id. */
   private final Map<Long, Entry> reusable = new HashMap<>();
@@ -66,10 +75,12 @@ public final class JobLoaders implements AutoCloseable {
     private final JobSpec code;
     private final Runnable release;
     private int users = 1;
-    private int failures;
+    private final long keptNanos;
     private long idleSinceNanos;
 
-    private Entry(JobClassLoader loader, JobJars.Pinned files, JobSpec code) {
+    private Entry(
+        JobClassLoader loader, JobJars.Pinned files, JobSpec code, CheckpointPolicy policy) {
+      this.keptNanos = keptNanos(policy);
       this.code = code;
       this.loader = loader;
       this.files = files;
@@ -81,14 +92,16 @@ public final class JobLoaders implements AutoCloseable {
     }
 
     /**
-     * Counts a failure of a task that has used this loader. The caller must not have given the
-     * loader back yet.
+     * Retires this loader if a failure shows that it is of no further use. The caller must not have
+     * given the loader back yet.
      */
-    public void failed() {
-      synchronized (JobLoaders.this) {
-        if (++failures >= MAX_FAILURES) {
-          retire();
-        }
+    public void failed(Thrown.ByJob thrown) {
+      if (thrown.mentions("ExceptionInInitializerError")
+          || thrown.mentions("Could not initialize class")) {
+        retire();
+      }
+      if (thrown.mentions("already loaded in another classloader")) {
+        libraryIsTaken.set(true);
       }
     }
 
@@ -137,6 +150,10 @@ public final class JobLoaders implements AutoCloseable {
   Entry take(long jobId, JobSpec spec) throws IOException {
     JobSpec code = spec.toBuilder().clearGraph().clearPolicy().build();
     retire(entry -> entry.loader.jobId() == jobId && !entry.code.equals(code));
+    if (libraryIsTaken.getAndSet(false)) {
+      // A closed loader gives up its native libraries only when it is collected.
+      System.gc();
+    }
     Entry kept = reuse(jobId, code);
     if (kept != null) {
       return kept;
@@ -148,13 +165,21 @@ public final class JobLoaders implements AutoCloseable {
         || !prepared.remove(jobId, fresh)) {
       fresh = open(jobId, spec.getJarSha256(), spec.getLibrariesList());
     }
-    Entry opened = new Entry(fresh.loader(), fresh.files(), code);
+    Entry opened = new Entry(fresh.loader(), fresh.files(), code, spec.getPolicy());
     if (spec.getLibrariesCount() > 0) {
       synchronized (this) {
         reusable.putIfAbsent(jobId, opened);
       }
     }
     return opened;
+  }
+
+  /** Returns how long an unused loader is kept, which is twice the job's longest restart delay. */
+  private static long keptNanos(CheckpointPolicy policy) {
+    int doublings = policy.hasRestartDoublings() ? policy.getRestartDoublings() : USUAL_DOUBLINGS;
+    long most = LONGEST_IDLE.toMillis();
+    long millis = Math.min(most, Math.min(most, policy.getRestartDelayMillis()) << (doublings + 1));
+    return Math.max(IDLE.toNanos(), TimeUnit.MILLISECONDS.toNanos(millis));
   }
 
   private PreparedLoader open(long jobId, String jarSha256, List<Library> libraries)
@@ -214,11 +239,11 @@ public final class JobLoaders implements AutoCloseable {
     retire(entry -> entry.loader.jobId() == jobId);
   }
 
-  /** Retires the loaders that no task has used for {@link #IDLE}. */
+  /** Retires the loaders that no task has used for a long time. */
   public void retireIdle() {
     long now = nanoClock.getAsLong();
     discard(one -> now - one.sinceNanos() >= IDLE.toNanos());
-    retire(entry -> entry.users == 0 && now - entry.idleSinceNanos >= IDLE.toNanos());
+    retire(entry -> entry.users == 0 && now - entry.idleSinceNanos >= entry.keptNanos);
   }
 
   /** Retires all loaders. */

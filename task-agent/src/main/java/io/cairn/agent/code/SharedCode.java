@@ -1,5 +1,6 @@
 package io.cairn.agent.code;
 
+import io.cairn.agent.Thrown;
 import io.cairn.protocol.v1.JobSpec;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +47,7 @@ public final class SharedCode {
       try {
         use = new Use(JobCode.load(classes.loader(), spec), classes, this);
       } catch (Throwable e) {
-        classes.retire();
+        classes.failed(Thrown.copyOf(e));
         classes.giveBack();
         throw e;
       }

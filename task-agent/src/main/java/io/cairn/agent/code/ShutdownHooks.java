@@ -62,7 +62,7 @@ final class ShutdownHooks {
     }
   }
 
-  private static @Nullable Object taskOf(Thread thread) throws ReflectiveOperationException {
+  static @Nullable Object taskOf(Thread thread) throws ReflectiveOperationException {
     if (Runtime.version().feature() < HAS_FIELD_HOLDER) {
       return read(Thread.class, "target", thread);
     }
@@ -74,7 +74,7 @@ final class ShutdownHooks {
     return code != null && code.getClass().getClassLoader() == loader;
   }
 
-  private static @Nullable Object read(Class<?> owner, String name, @Nullable Object instance)
+  static @Nullable Object read(Class<?> owner, String name, @Nullable Object instance)
       throws ReflectiveOperationException {
     Field field = owner.getDeclaredField(name);
     field.setAccessible(true);

@@ -10,6 +10,7 @@ import io.cairn.agent.task.TapPoint;
 import io.cairn.agent.task.TaskIdentity;
 import io.cairn.agent.task.TaskPlace;
 import io.cairn.agent.task.exchange.AligningTask;
+import io.cairn.api.bare.BareOperator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,6 +23,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -276,21 +279,32 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
 
   /** Waits for all threads until the deadline, and returns whether they have ended. */
   private boolean join(long untilNanos) {
-    boolean ended = true;
-    for (Thread thread : threads) {
+    for (Thread thread : Stream.concat(threads.stream(), alive().stream()).toList()) {
       try {
         thread.join(Math.max(1, (untilNanos - System.nanoTime()) / 1_000_000));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
-      ended &= !thread.isAlive();
     }
-    return ended;
+    return alive().isEmpty();
   }
 
-  /** Returns the threads that are alive. After {@link #stop}, these are stuck in user code. */
+  /**
+   * Returns a thread of each chain that still runs, which may be the own thread of its bare
+   * operator. After {@link #stop}, these are stuck in user code.
+   */
   public List<Thread> alive() {
-    return threads.stream().filter(Thread::isAlive).toList();
+    return IntStream.range(0, threads.size())
+        .mapToObj(
+            i ->
+                chains
+                    .get(i)
+                    .bareOperator()
+                    .flatMap(BareOperator::ownThread)
+                    .filter(Thread::isAlive)
+                    .orElse(threads.get(i)))
+        .filter(Thread::isAlive)
+        .toList();
   }
 
   /** Returns whether the job has started so many threads that other jobs may get none. */

@@ -1,5 +1,6 @@
 package io.cairn.agent.runtime;
 
+import io.cairn.agent.Stacks;
 import java.util.Arrays;
 
 /**
@@ -13,9 +14,6 @@ final class JobThreads {
    * needs. The agent checks the limit once a second.
    */
   static final int MOST = 5_000;
-
-  /** The name of the class loader that loads a job's classes. */
-  private static final String LOADER = "job";
 
   private final ThreadGroup group;
 
@@ -41,8 +39,7 @@ final class JobThreads {
     Thread[] all = new Thread[2 * group.activeCount()];
     int count = group.enumerate(all);
     for (Thread thread : Arrays.copyOf(all, count)) {
-      if (Arrays.stream(thread.getStackTrace())
-          .anyMatch(frame -> LOADER.equals(frame.getClassLoaderName()))) {
+      if (Arrays.stream(thread.getStackTrace()).anyMatch(Stacks::isOfJob)) {
         thread.interrupt();
       }
     }

@@ -48,6 +48,7 @@ final class HeartbeatContent {
     return essential.toBuilder()
         .addAllCopies(optional("copies of state", agent::copies))
         .addAllFailedLinks(optional("failed connections", agent::failedLinks))
+        .addAllCodeWarnings(optional("warnings about jobs", agent::codeWarnings))
         .addAllProgress(optional("progress of uploads", agent::progress))
         .addAllAligning(optional("progress of barriers", agent::aligning))
         .addAllPlans(optional("answers about jars", agent::answers))

@@ -4,6 +4,7 @@ import io.cairn.protocol.v1.AlignmentProgress;
 import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.protocol.v1.ClientAnswer;
 import io.cairn.protocol.v1.ClientQuestion;
+import io.cairn.protocol.v1.CodeWarning;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.FailedLink;
 import io.cairn.protocol.v1.Follow;
@@ -112,6 +113,11 @@ public interface SessionListener {
   /** Returns the number of tasks whose attempt has ended but whose user code is still running. */
   default int stuckTasks() {
     return 0;
+  }
+
+  /** Returns what the code of jobs has done to this process. */
+  default List<CodeWarning> codeWarnings() {
+    return List.of();
   }
 
   /** Returns the other agents to which this agent cannot connect. */

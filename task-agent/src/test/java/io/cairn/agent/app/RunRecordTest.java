@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.protocol.v1.HostedAttempt;
 import io.cairn.protocol.v1.ProcessEnd;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,12 +32,16 @@ final class RunRecordTest {
     available(8_000);
     run = next();
     run.registeredAs(7);
-    run.hosts(List.of(1L, 2L));
+    run.hosts(List.of(hosted(1, 4), hosted(2, 9)));
+  }
+
+  private static HostedAttempt hosted(long job, long attempt) {
+    return HostedAttempt.newBuilder().setJobId(job).setAttempt(attempt).build();
   }
 
   private RunRecord next() {
     return new RunRecord(
-        directory.resolve("last-run"), new MemoryWatch(directory, LIMIT_MIB << 20));
+        directory.resolve("last-run"), new MemoryWatch(directory, LIMIT_MIB << 20), () -> false);
   }
 
   private void kernelHasKilled(int processes) throws IOException {
@@ -63,7 +68,7 @@ final class RunRecordTest {
   @Test
   void aJobThatWasHereWhileMemoryWasShortIsASuspect() throws IOException {
     uses(950);
-    run.hosts(List.of(2L));
+    run.hosts(List.of(hosted(2, 9)));
     uses(960);
     kernelHasKilled(4);
     ProcessEnd end = found().orElseThrow();
@@ -71,6 +76,7 @@ final class RunRecordTest {
     assertEquals(List.of(1L, 2L), end.getJobIdsList());
     assertEquals(7, end.getIncarnation());
     assertFalse(end.getCrashed());
+    assertTrue(end.getProven());
   }
 
   @Test
@@ -121,9 +127,45 @@ final class RunRecordTest {
         incarnation=12
         jobs=3,5
         kernelKills=another-boot 0
-        shortage=it used 1990 of 2048 MiB""");
+        shortage=it used 1990 of 2048 MiB\
+        """);
     assertEquals("it used 1990 of 2048 MiB when it ended", found().orElseThrow().getWhy());
+    assertFalse(found().orElseThrow().getProven());
     Files.writeString(directory.resolve("last-run"), "incarnation=\\u12");
     assertEquals(Optional.empty(), found());
+  }
+
+  @Test
+  void anExitForTheHeapNamesAllJobs() throws IOException {
+    uses(300);
+    run.exitsForHeap();
+    run.hosts(List.of());
+    uses(300);
+    ProcessEnd end = found().orElseThrow();
+    assertEquals(ProcessEnd.Exit.EXIT_HEAP, end.getExit());
+    assertEquals(List.of(1L, 2L), end.getJobIdsList());
+    assertEquals(List.of(4L, 9L), end.getAttemptsList());
+  }
+
+  @Test
+  void anExitForATaskNamesItsJobEvenAfterAnOrderlyStop() throws IOException {
+    uses(300);
+    run.exitsForTask(3, 5, "stuck in Loop.run");
+    uses(300);
+    run.close();
+    ProcessEnd expected =
+        ProcessEnd.newBuilder()
+            .setIncarnation(7)
+            .setExit(ProcessEnd.Exit.EXIT_TASK)
+            .setProven(true)
+            .setWhy("stuck in Loop.run")
+            .addJobIds(3)
+            .addAttempts(5)
+            .build();
+    assertEquals(Optional.of(expected), found());
+    Files.writeString(
+        directory.resolve("last-run"),
+        "incarnation=7\njobs=3\nattempts=5\nexit=EXIT_TASK\nwhy=stuck in Loop.run");
+    assertEquals(Optional.of(expected), found(), "the file of release 0.6.0");
   }
 }

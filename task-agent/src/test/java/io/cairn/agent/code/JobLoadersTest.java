@@ -8,12 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.agent.Thrown;
 import io.cairn.agent.app.StoredJars;
 import io.cairn.protocol.v1.JobSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -90,11 +92,46 @@ final class JobLoadersTest {
   }
 
   @Test
-  void theSecondFailureCostsTheLoader() throws Exception {
-    JobClassLoader first = run(1, spec, JobLoaders.Entry::failed);
-    assertSame(first, run(1, spec, JobLoaders.Entry::failed));
+  void ordinaryFailuresNeverCostTheLoader() throws Exception {
+    JobClassLoader first = run();
+    for (Throwable thrown :
+        List.of(
+            new IOException("the database is away"),
+            new OutOfMemoryError("Java heap space"),
+            new NoClassDefFoundError("x/Missing"),
+            new UnsatisfiedLinkError("no driver in java.library.path"))) {
+      run(1, spec, entry -> entry.failed(Thrown.copyOf(thrown)));
+      assertSame(first, run(), thrown.toString());
+    }
+  }
+
+  @Test
+  void aClassThatCouldNotBeInitializedCostsTheLoader() throws Exception {
+    // The first use of the class throws another error than each later one.
+    for (Throwable error :
+        List.of(
+            new ExceptionInInitializerError(new IllegalStateException()),
+            new NoClassDefFoundError("Could not initialize class x.Driver"))) {
+      assertFalse(
+          isOpen(
+              run(
+                  1,
+                  spec,
+                  entry -> entry.failed(Thrown.copyOf(new IOException("cannot open", error))))));
+    }
+  }
+
+  @Test
+  void aLoaderOutlastsALongRestartDelay() throws Exception {
+    JobSpec.Builder patient = spec.toBuilder();
+    patient.getPolicyBuilder().setRestartDelayMillis(600_000).setRestartDoublings(0);
+    JobClassLoader first = run(1, patient.build(), entry -> {});
+    nanos += TimeUnit.MINUTES.toNanos(11);
+    loaders.retireIdle();
+    assertTrue(isOpen(first));
+    nanos *= 2;
+    loaders.retireIdle();
     assertFalse(isOpen(first));
-    assertNotSame(first, run());
   }
 
   @Test
@@ -116,11 +153,14 @@ final class JobLoadersTest {
   }
 
   @Test
-  void codeThatCannotBeLoadedLeavesNoLoaderForTheNextDeployment() throws Exception {
-    JobClassLoader first = run();
-    SharedCode missing =
-        new SharedCode(1, loaders, spec.toBuilder().setEntryClass("x.None").build());
-    assertThrows(DeploymentException.class, missing::take);
+  void anEntryClassThatCannotBeInitializedLeavesNoLoaderForTheNextDeployment() throws Exception {
+    JobSpec broken =
+        spec.toBuilder()
+            .addLibraries(store.libraryOf(Marker.class))
+            .setEntryClass(Marker.class.getName())
+            .build();
+    JobClassLoader first = run(1, broken, entry -> {});
+    assertThrows(DeploymentException.class, new SharedCode(1, loaders, broken)::take);
     assertFalse(isOpen(first));
   }
 
@@ -139,10 +179,10 @@ final class JobLoadersTest {
     assertEquals(List.of(name), second.definedNames());
   }
 
-  /** A class whose initialization would fail the test. */
-  static final class Marker {
+  /** A class whose initialization fails. */
+  public static final class Marker {
     static final int NEVER = Integer.parseInt("no number");
 
-    private Marker() {}
+    public Marker() {}
   }
 }

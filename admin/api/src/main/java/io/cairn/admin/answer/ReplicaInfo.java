@@ -134,8 +134,8 @@ public record ReplicaInfo(
   /**
    * An agent that lacks memory or disk space, has crashed, or is sick.
    *
-   * @param kind MEMORY or CRASH for a process that has ended, DISK for a full disk, or SICK for a
-   *     sick agent that is not excluded
+   * @param kind MEMORY, HEAP, CRASH or TASK for a process that has ended, DISK for a full disk, or
+   *     SICK for a sick agent that is not excluded
    * @param forMillis how long ago the process ended; 0 for the other kinds
    * @param jobs the names of the jobs that may have ended the process, or that use the disk
    */

@@ -53,6 +53,7 @@ public sealed interface Event
         BackupEnded,
         CheckpointsDeleted,
         JobHeld,
+        AgentKilled,
         Event.Bootstrap,
         Event.RegisterAgent,
         Event.AgentStopping,

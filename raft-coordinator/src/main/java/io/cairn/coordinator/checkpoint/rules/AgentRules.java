@@ -70,7 +70,7 @@ final class AgentRules {
       // The zone is missing if a coordinator of an older release logged the first registration.
       AgentState zoned = back.withZone(event.zone());
       ClusterState next = zoned.equals(known) ? state : state.withAgent(zoned);
-      return Verdict.accepted(next, known.incarnation().value());
+      return Verdict.accepted(KillRules.survived(next, known), known.incarnation().value());
     }
     if (known.fencedNonces().contains(event.nonce())) {
       return Verdict.rejected(

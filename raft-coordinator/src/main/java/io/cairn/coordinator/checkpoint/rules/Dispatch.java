@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.coordinator.checkpoint.event.AgentKilled;
 import io.cairn.coordinator.checkpoint.event.Asked;
 import io.cairn.coordinator.checkpoint.event.BackupEnded;
 import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
@@ -56,6 +57,7 @@ public final class Dispatch {
     on(HealthEvent.ExclusionServed.class, ExclusionRules::served);
     on(HealthEvent.TasksEvicted.class, ExclusionRules::evict);
     on(JobHeld.class, HoldRules::killsAgents);
+    on(AgentKilled.class, KillRules::killed);
     on(Event.LoadMeasured.class, ofJob(RescaleRules::measured));
     on(Event.UpgradeOverdue.class, ofJob(UpgradeSteps::overdue));
     on(VersionEvent.OperatorsTried.class, ofJob(UpgradeSteps::tried));

@@ -3,6 +3,7 @@ package io.cairn.coordinator.checkpoint.rules;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.JobHeld;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
+import io.cairn.coordinator.checkpoint.state.AgentKill;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.AttemptStatus;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
@@ -96,8 +97,12 @@ public final class HoldRules {
   public static String remedy(JobState job) {
     if (job.budget().killsAgents()) {
       String name = job.spec().name();
-      return "correct its code and 'cairn job upgrade %s'; or give the agents".formatted(name)
-          + " more memory, then 'cairn job restart %s'".formatted(name);
+      String other =
+          job.reason().contains(AgentKill.Cause.TASK.what())
+              ? "raise its cancellationTimeoutMillis"
+              : "give the agents more memory";
+      return "correct its code and 'cairn job upgrade %s'; or %s, then 'cairn job restart %s'"
+          .formatted(name, other, name);
     }
     List<CheckpointId> older = older(job);
     String repair = "repair what is damaged, then 'cairn job restart " + job.spec().name() + "'";

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.coordinator.checkpoint.event.AgentKilled;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
@@ -14,6 +15,7 @@ import io.cairn.coordinator.checkpoint.member.MemberChange;
 import io.cairn.coordinator.checkpoint.member.MemberDirectory;
 import io.cairn.coordinator.checkpoint.setting.SettingsChange;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
+import io.cairn.coordinator.checkpoint.state.AgentKill;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
@@ -32,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -132,6 +135,32 @@ public final class TimelineRules implements Transitions {
               .done());
     } else if (change.event() instanceof OldLogEvent.OldLogFound found) {
       entries.add(entry(Kind.MEMBER, "the log is an old copy: " + found.evidence()));
+    } else if (change.event() instanceof AgentKilled killed) {
+      kill(killed.kill());
+    }
+  }
+
+  private void kill(AgentKill kill) {
+    AgentKill known = KillRules.of(change.before(), kill.process());
+    if (known != null && known.proven() == kill.proven()) {
+      return;
+    }
+    List<JobState> jobs =
+        kill.suspects().stream()
+            .map(suspect -> change.after().job(suspect.job()))
+            .filter(Objects::nonNull)
+            .toList();
+    String agent = kill.process().agent().value();
+    String text = because(kill.proven() ? kill.cause().what() : "was short of memory", kill.why());
+    if (jobs.size() == 1) {
+      entries.add(
+          entry(Kind.AGENT, "is the suspect, as " + agent + " " + text)
+              .withMember(agent)
+              .about(jobs.get(0)));
+    } else {
+      String names = jobs.stream().map(job -> job.spec().name()).collect(Collectors.joining(", "));
+      entries.add(
+          entry(Kind.AGENT, jobs.isEmpty() ? text : text + "; it ran " + names).withMember(agent));
     }
   }
 

@@ -98,7 +98,12 @@ public enum Setting implements Coded {
    * Whether a task fails when it has been stuck in one call of the job's code for a whole
    * checkpoint timeout, as 1 or 0.
    */
-  RESTART_STUCK_TASKS("restartStuckTasks", 14, 0, 1, 0);
+  RESTART_STUCK_TASKS("restartStuckTasks", 14, 0, 1, 0),
+  /**
+   * How long a cancelled task may keep running before its agent exits to end it, or 0 for no limit.
+   * The default is that of Flink.
+   */
+  CANCELLATION_TIMEOUT_MILLIS("cancellationTimeoutMillis", 14, 0, Long.MAX_VALUE, 180_000);
 
   private final String shown;
   private final int level;

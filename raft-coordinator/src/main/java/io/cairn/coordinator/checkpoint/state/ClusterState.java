@@ -10,6 +10,7 @@ import io.cairn.coordinator.checkpoint.value.HashedMap;
 import io.cairn.coordinator.checkpoint.value.HashedWithTexts;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param limits how many jobs, names, savepoints and requests the state holds
  * @param oldLog the finding that the log is an old copy, until a user lets the jobs continue
  * @param timeline the rare events, for people
+ * @param kills the recent ends of agents that a job may have caused
  */
 @Editable
 public record ClusterState(
@@ -53,7 +55,8 @@ public record ClusterState(
     HashedMap<String, ForgottenName> names,
     ClusterLimits limits,
     @Nullable OldLog oldLog,
-    Timeline timeline)
+    Timeline timeline,
+    List<AgentKill.Logged> kills)
     implements HashedWithTexts, ClusterStateEdit.With {
 
   /** Returns the state before the first event. */
@@ -73,7 +76,8 @@ public record ClusterState(
         HashedMap.empty(),
         ClusterLimits.USUAL,
         null,
-        Timeline.EMPTY);
+        Timeline.EMPTY,
+        List.of());
   }
 
   /** Returns the job with this id, or null if there is none. */
@@ -180,6 +184,7 @@ public record ClusterState(
       hash.add("names").add(names.sum());
     }
     limits.addTo(hash);
+    kills.forEach(kill -> kill.addTo(hash));
     if (oldLog != null) {
       hash.add("old log").add(oldLog.caughtUp());
     }

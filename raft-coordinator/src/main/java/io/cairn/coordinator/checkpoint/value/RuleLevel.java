@@ -47,6 +47,9 @@ public final class RuleLevel {
   /** A job may say that its checkpoints hold no state. */
   public static final int BEGINS_AGAIN = 14;
 
+  /** The evidence against jobs that kill agents is in the state, and a kill uses up no restart. */
+  public static final int LOGGED_KILLS = 14;
+
   /** Sick agents are excluded, and their tasks are evicted. */
   public static final int EXCLUSIONS = 14;
 

@@ -1,71 +1,96 @@
 package io.cairn.coordinator.leader.agents;
 
+import io.cairn.coordinator.checkpoint.rules.KillRules;
 import io.cairn.coordinator.checkpoint.rules.Slots;
+import io.cairn.coordinator.checkpoint.state.AgentKill;
 import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.AgentStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.JobId;
-import io.cairn.coordinator.checkpoint.value.Text;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the processes of agents that a job may have ended, by using up their memory or by
- * crashing them. Other losses, such as that of a machine, are no job's fault and are not recorded.
+ * Collects the evidence about processes of agents that a job may have ended. Other losses, such as
+ * that of a machine, are no job's fault and are not recorded.
  *
  * <p>There are two kinds of evidence. An agent says in its heartbeats that it is short of memory,
- * and is then lost. Or its next process reports how the last one ended. The first kind arrives in
- * time to protect the other agents. Only the leader has this knowledge, so a new leader begins to
- * count again. This class is thread-safe.
+ * and is then lost. Or its next process proves how the last one ended. The first kind arrives in
+ * time to protect the other agents, but it is weak. It is dropped if the process comes back, or if
+ * another agent was lost at the same time.
+ *
+ * <p>From format level 14 on, the leader writes each change to the log, and the next leader
+ * {@linkplain #restore continues} from there. This class is thread-safe.
  */
 public final class AgentKills {
-  /** Kills that are further apart than this are not taken for a series. */
-  public static final Duration REMEMBERED = Duration.ofMinutes(30);
+  /** Agents whose last heartbeats are at most this far apart were lost in one outage. */
+  private static final Duration AT_ONCE = Duration.ofSeconds(2);
+
+  /** After twice the longest lease, all agents of an outage have been declared lost. */
+  private static final Duration OUTAGE_KNOWN = Duration.ofMinutes(2);
 
   /** Enough for a series on each agent of a large cluster. */
   private static final int MOST = 3_000;
 
-  private static final int MAX_WHY_BYTES = 300;
-
-  /** How a process has ended. */
-  public enum Cause {
-    MEMORY,
-    CRASH
-  }
-
-  /**
-   * The end of a process.
-   *
-   * @param why the evidence, for people
-   * @param suspects the jobs that may have caused it; empty once one of them has been held, changed
-   *     or ended, because that may have removed the cause
-   */
-  public record Kill(AgentId agent, Cause cause, String why, Set<JobId> suspects, long agoMillis) {}
+  /** A kill and its age. */
+  public record Recent(AgentKill kill, long agoMillis) {}
 
   private static final class Row {
-    private final Map<JobId, JobSpec> jobs = new TreeMap<>();
-    private Cause cause = Cause.MEMORY;
-    private String why = "";
+    private AgentKill evidence;
     private long nanos;
+    private final Map<JobId, Long> specHashes = new HashMap<>();
+
+    /** A suspect has been held, changed or ended, which may have removed the cause. */
     private boolean settled;
+
+    private boolean outage;
+    private @Nullable AgentKill logged;
+
+    Row(AgentKill evidence) {
+      this.evidence = evidence;
+    }
+
+    boolean isDropped() {
+      return outage && !evidence.proven();
+    }
+
+    AgentKill kill() {
+      return settled || isDropped() ? evidence.withoutSuspects() : evidence;
+    }
   }
 
   private final LongSupplier nanoClock;
   private final Map<Placement, Row> rows = new LinkedHashMap<>();
 
+  /** The time of each process's last heartbeat, oldest first. */
+  private final Map<Placement, Long> heardNanos = new LinkedHashMap<>();
+
   public AgentKills(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
+  }
+
+  /** Takes over the kills that former leaders have logged. */
+  public synchronized void restore(ClusterState state) {
+    for (AgentKill.Logged logged : state.kills()) {
+      AgentKill kill = logged.kill();
+      Row row = merge(kill, state);
+      row.nanos -= TimeUnit.MILLISECONDS.toNanos(state.elapsedMillis() - logged.elapsedMillis());
+      row.outage = kill.suspects().isEmpty();
+      row.logged = kill;
+    }
   }
 
   /**
@@ -73,85 +98,160 @@ public final class AgentKills {
    * because what it has leaked stays too.
    */
   public synchronized void isShortOfMemory(Placement process, String usage, ClusterState state) {
-    Row row = renewed(process, Cause.MEMORY, "at its last heartbeat, " + usage);
+    put(heardNanos, process, nanoClock.getAsLong());
     AgentState agent = state.agent(process.agent());
-    if (agent != null) {
-      Slots.jobsOn(state, agent).forEach(job -> row.jobs.put(job.id(), job.spec()));
+    if (agent != null && !KillRules.isGone(state, process)) {
+      List<AgentKill.Suspect> jobs =
+          Slots.jobsOn(state, agent).stream()
+              .map(job -> new AgentKill.Suspect(job.id(), job.attemptNumber().value()))
+              .toList();
+      String why = "at its last heartbeat, " + usage;
+      Row row = merge(new AgentKill(process, AgentKill.Cause.MEMORY, false, why, jobs), state);
+      row.outage = false;
+      row.settled = false;
+      row.logged = null;
     }
   }
 
   /** Records that a process is alive and has enough memory, or is stopping in good order. */
   public synchronized void isSafe(Placement process) {
+    put(heardNanos, process, nanoClock.getAsLong());
     rows.remove(process);
   }
 
-  /** Records what an agent has found out about the end of its previous process. */
-  public synchronized void reported(
-      Placement process, Cause cause, String why, Set<Long> jobIds, ClusterState state) {
-    Row row = renewed(process, cause, why);
-    if (cause == Cause.CRASH) {
-      row.jobs.clear();
+  /**
+   * Records what an agent has found out about the end of its previous process, and returns all that
+   * is known about that end.
+   */
+  public synchronized AgentKill reported(AgentKill report, ClusterState state) {
+    Placement process = report.process();
+    // If no leader saw the process go, the coordinators may have gone down together with it.
+    boolean unseen = !rows.containsKey(process) && !heardNanos.containsKey(process);
+    if (report.cause() == AgentKill.Cause.CRASH || report.cause() == AgentKill.Cause.TASK) {
+      rows.remove(process);
     }
-    for (JobState job : state.jobs().values()) {
-      if (jobIds.contains(job.id().value())) {
-        row.jobs.putIfAbsent(job.id(), job.spec());
-      }
-    }
+    Row row = merge(report, state);
+    row.outage |= unseen;
+    row.settled |= isSettled(state, row);
+    return row.kill();
   }
 
-  private Row renewed(Placement process, Cause cause, String why) {
-    if (rows.size() >= MOST && !rows.containsKey(process)) {
-      rows.remove(rows.keySet().iterator().next());
+  /** Replaces the evidence about a process, but keeps the earlier suspects. */
+  private Row merge(AgentKill news, ClusterState state) {
+    Row row = rows.getOrDefault(news.process(), new Row(news.withoutSuspects()));
+    Map<JobId, AgentKill.Suspect> suspects = new TreeMap<>();
+    row.evidence.suspects().forEach(suspect -> suspects.put(suspect.job(), suspect));
+    for (AgentKill.Suspect suspect : news.suspects()) {
+      JobState job = state.job(suspect.job());
+      if (job != null) {
+        row.specHashes.putIfAbsent(job.id(), job.specHash());
+        suspects.merge(job.id(), suspect, (old, now) -> now.attempt() > 0 ? now : old);
+      }
     }
-    Row row = rows.computeIfAbsent(process, first -> new Row());
-    row.cause = cause;
-    row.why = Text.cut(why, MAX_WHY_BYTES);
+    row.evidence =
+        new AgentKill(
+            news.process(),
+            news.cause(),
+            news.proven(),
+            news.why(),
+            List.copyOf(suspects.values()));
     row.nanos = nanoClock.getAsLong();
+    put(rows, news.process(), row);
     return row;
+  }
+
+  private static <V> void put(Map<Placement, V> newestLast, Placement process, V value) {
+    if (newestLast.remove(process) == null && newestLast.size() >= MOST) {
+      newestLast.remove(newestLast.keySet().iterator().next());
+    }
+    newestLast.put(process, value);
   }
 
   /**
    * Returns the kills of processes that are gone in this state, oldest first. The leader asks in
    * each turn, so that a kill loses its suspects as soon as one of them is held.
    */
-  public synchronized List<Kill> in(ClusterState state) {
+  public synchronized List<Recent> in(ClusterState state) {
     long now = nanoClock.getAsLong();
-    rows.values().removeIf(row -> now - row.nanos > REMEMBERED.toNanos());
-    List<Kill> kills = new ArrayList<>();
-    rows.forEach(
-        (process, row) -> {
-          if (isGone(state, process)) {
-            row.settled |= isSettled(state, row);
-            Set<JobId> suspects = row.settled ? Set.of() : Set.copyOf(row.jobs.keySet());
-            long agoMillis = Duration.ofNanos(now - row.nanos).toMillis();
-            kills.add(new Kill(process.agent(), row.cause, row.why, suspects, agoMillis));
-          }
-        });
-    kills.sort(Comparator.comparingLong(Kill::agoMillis).reversed());
+    rows.values()
+        .removeIf(
+            row -> TimeUnit.NANOSECONDS.toMillis(now - row.nanos) > AgentKill.REMEMBERED_MILLIS);
+    List<Row> gone = gone(state);
+    List<Recent> kills = new ArrayList<>();
+    for (Row row : gone) {
+      row.settled |= isSettled(state, row);
+      if (!row.outage && !row.evidence.proven() && now - row.nanos < OUTAGE_KNOWN.toNanos()) {
+        row.outage = wasLostWithAnother(state, row.evidence, gone);
+      }
+      if (!row.isDropped()) {
+        kills.add(new Recent(row.kill(), TimeUnit.NANOSECONDS.toMillis(now - row.nanos)));
+      }
+    }
+    kills.sort(Comparator.comparingLong(Recent::agoMillis).reversed());
     return kills;
   }
 
-  private static boolean isGone(ClusterState state, Placement process) {
-    AgentState agent = state.agent(process.agent());
-    return agent == null
-        || agent.status() == AgentStatus.LOST
-        || !agent.incarnation().equals(process.incarnation());
+  /** Returns one kill that the log lacks, or that has changed since it was logged. */
+  public synchronized Optional<AgentKill> unlogged(ClusterState state) {
+    for (Row row : gone(state)) {
+      AgentKill kill = row.kill();
+      if (!kill.equals(row.logged)) {
+        AgentKill known = KillRules.of(state, kill.process());
+        if (known == null
+            ? !row.isDropped()
+            : !known.equals(kill) && (kill.proven() || !known.proven())) {
+          return Optional.of(kill);
+        }
+        row.logged = known;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private List<Row> gone(ClusterState state) {
+    return rows.values().stream()
+        .filter(row -> KillRules.isGone(state, row.evidence.process()))
+        .toList();
+  }
+
+  /** Two processes went together if they were last heard at one time, or with the same attempt. */
+  private boolean wasLostWithAnother(ClusterState state, AgentKill kill, List<Row> gone) {
+    Predicate<Placement> other = process -> !process.agent().equals(kill.process().agent());
+    Long last = heardNanos.get(kill.process());
+    for (Map.Entry<Placement, Long> heard : heardNanos.entrySet()) {
+      if (last != null
+          && Math.abs(heard.getValue() - last) <= AT_ONCE.toNanos()
+          && other.test(heard.getKey())
+          && KillRules.isGone(state, heard.getKey())) {
+        return true;
+      }
+    }
+    return gone.stream()
+        .filter(row -> other.test(row.evidence.process()))
+        .flatMap(row -> row.evidence.suspects().stream())
+        .anyMatch(suspect -> suspect.attempt() > 0 && kill.suspects().contains(suspect));
   }
 
   private static boolean isSettled(ClusterState state, Row row) {
-    for (Map.Entry<JobId, JobSpec> then : row.jobs.entrySet()) {
+    for (Map.Entry<JobId, Long> then : row.specHashes.entrySet()) {
       JobState job = state.job(then.getKey());
       if (job == null
           || job.status().isEnded()
           || job.budget().killsAgents()
-          || !job.spec().equals(then.getValue())) {
+          || job.specHash() != then.getValue()) {
         return true;
       }
     }
     return false;
   }
 
+  /** Forgets the heartbeats of all other agents. Their kills still count. */
+  public synchronized void retain(Predicate<AgentId> known) {
+    heardNanos.keySet().removeIf(process -> !known.test(process.agent()));
+  }
+
   public synchronized void clear() {
     rows.clear();
+    heardNanos.clear();
   }
 }

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.leader.agents;
 
+import io.cairn.coordinator.checkpoint.state.AgentKill;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
@@ -11,6 +12,7 @@ import io.cairn.coordinator.sickness.Finding;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -52,8 +54,13 @@ public interface AgentTroubles {
   default void judged(List<Finding> findings) {}
 
   /** Returns the recent ends of agents that a job may have caused, oldest first. */
-  default List<AgentKills.Kill> killsIn(ClusterState state) {
+  default List<AgentKills.Recent> killsIn(ClusterState state) {
     return List.of();
+  }
+
+  /** Returns one of those kills that the leader has yet to write to the log. */
+  default Optional<AgentKill> unloggedKill(ClusterState state) {
+    return Optional.empty();
   }
 
   /** Returns the recent reports of a job's tasks, by task number. */

@@ -21,6 +21,7 @@ import org.apache.flink.configuration.RestartStrategyOptions;
 import org.apache.flink.configuration.SecurityOptions;
 import org.apache.flink.configuration.StateBackendOptions;
 import org.apache.flink.configuration.StateRecoveryOptions;
+import org.apache.flink.configuration.TaskManagerOptions;
 import org.apache.flink.core.execution.CheckpointingMode;
 
 /**
@@ -72,6 +73,8 @@ public final class FlinkSettings {
       set("intervalMillis", 0);
     }
     translateRestarts(enablesCheckpoints);
+    use(TaskManagerOptions.TASK_CANCELLATION_TIMEOUT)
+        .ifPresent(time -> set("cancellationTimeoutMillis", time.toMillis()));
     use(CheckpointingOptions.ENABLE_UNALIGNED_INTERRUPTIBLE_TIMERS);
     use(JobManagerOptions.EXECUTION_FAILOVER_STRATEGY);
     use(StateBackendOptions.STATE_BACKEND);

@@ -132,15 +132,24 @@ final class PlannerTest {
     Plan plan =
         plan(
             Map.of(
-                "execution.checkpointing.interval", "3 s",
-                "restart-strategy.type", "fixed-delay",
-                "restart-strategy.fixed-delay.attempts", "7",
-                "parallelism.default", "3",
-                "pipeline.max-parallelism", "24",
-                "taskmanager.numberOfTaskSlots", "4"));
+                "execution.checkpointing.interval",
+                "3 s",
+                "restart-strategy.type",
+                "fixed-delay",
+                "restart-strategy.fixed-delay.attempts",
+                "7",
+                "task.cancellation.timeout",
+                "15000",
+                "parallelism.default",
+                "3",
+                "pipeline.max-parallelism",
+                "24",
+                "taskmanager.numberOfTaskSlots",
+                "4"));
 
     assertEquals(3000L, plan.submission().policy().get("intervalMillis"));
     assertEquals(7L, plan.submission().policy().get("maxRestarts"));
+    assertEquals(15_000L, plan.submission().policy().get("cancellationTimeoutMillis"));
     assertEquals(List.of(3, 3), plan.vertices().stream().map(Vertex::parallelism).toList());
     assertEquals(24, plan.keyGroups());
     assertEquals(List.of("taskmanager.numberOfTaskSlots"), plan.submission().ignoredSettings());

@@ -1,0 +1,56 @@
+package io.cairn.coordinator.session;
+
+import io.cairn.coordinator.checkpoint.state.AgentKill;
+import io.cairn.coordinator.checkpoint.state.Placement;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.leader.agents.CodeWarnings;
+import io.cairn.process.PrivateText;
+import io.cairn.protocol.v1.CodeWarning;
+import io.cairn.protocol.v1.ProcessEnd;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads what agents report about the harm that jobs have done to their processes. */
+final class ProcessMessages {
+  private ProcessMessages() {}
+
+  static AgentKill kill(Placement process, ProcessEnd end) {
+    AgentKill.Cause cause =
+        switch (end.getExit()) {
+          case EXIT_HEAP -> AgentKill.Cause.HEAP;
+          case EXIT_TASK -> AgentKill.Cause.TASK;
+          default -> end.getCrashed() ? AgentKill.Cause.CRASH : AgentKill.Cause.MEMORY;
+        };
+    List<AgentKill.Suspect> suspects = new ArrayList<>();
+    for (int i = 0; i < end.getJobIdsCount(); i++) {
+      if (end.getJobIds(i) > 0) {
+        long attempt = i < end.getAttemptsCount() ? end.getAttempts(i) : 0;
+        suspects.add(new AgentKill.Suspect(new JobId(end.getJobIds(i)), attempt));
+      }
+    }
+    return new AgentKill(
+        process, cause, end.getProven() || end.getCrashed(), end.getWhy(), suspects);
+  }
+
+  /** Leaves out the kinds of warnings that only a newer release knows. */
+  static List<CodeWarnings.Warning> warnings(AgentId agent, List<CodeWarning> reported) {
+    List<CodeWarnings.Warning> known = new ArrayList<>();
+    for (CodeWarning one : reported) {
+      for (CodeWarnings.Kind kind : CodeWarnings.Kind.values()) {
+        if (one.getKind().name().equals("KIND_" + kind)) {
+          String why = PrivateText.of(one.getWhy(), one.getPublicRangesList());
+          known.add(
+              new CodeWarnings.Warning(
+                  agent,
+                  kind,
+                  one.getJobId(),
+                  Math.max(0, one.getForMillis()),
+                  why,
+                  one.getExits()));
+        }
+      }
+    }
+    return known;
+  }
+}

@@ -1,0 +1,262 @@
+package io.cairn.agent.app;
+
+import io.cairn.process.Daemons;
+import io.cairn.process.ExitCode;
+import io.cairn.process.FaultHandler;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.ref.SoftReference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ends the process when its heap stays exhausted. An {@link OutOfMemoryError} alone does not show
+ * that, because the failure of a task frees what its operators hold. But nothing frees a static
+ * field, and the agent would then hang with all its jobs.
+ *
+ * <p>The JVM's counters include garbage, and their meaning differs between collectors. When they
+ * show a full heap, this class therefore tries whether there is room. Each allocation may then take
+ * minutes, so the threads that decide and that record the exit allocate nothing. This class is
+ * thread-safe.
+ */
+final class HeapWatch implements AutoCloseable {
+  /** The heap is exhausted when less than this share of it can be allocated. */
+  private static final int LEAST_PERCENT = 5;
+
+  /** It has recovered when this share is free. A failed task frees a little in any case. */
+  private static final int RECOVERED_PERCENT = 15;
+
+  /** A trial that is still running counts as failing while collections take this share of time. */
+  private static final int THRASHING_PERCENT = 75;
+
+  /** The pause between two looks. Counting looks keeps a pause of the process from counting. */
+  private static final long LOOK_MILLIS = 1_000;
+
+  /** A failed task gets ten seconds to stop, and so to free its memory. */
+  static final int EXHAUSTED_LOOKS = 10;
+
+  /** The counters must show a full heap at so many looks in a row before each trial. */
+  static final int FULL_LOOKS = 3;
+
+  /** Every collector treats an array of this size as an ordinary object. */
+  private static final int CHUNK_BYTES = 64 << 10;
+
+  /** Neither a hanging disk nor a full pipe delays the exit for longer than this. */
+  private static final long LAST_WORDS_MILLIS = 5_000;
+
+  private static final String[] MESSAGES = {"Java heap space", "GC overhead limit"};
+
+  /** The heap. Only {@link #canAllocate} allocates memory. */
+  interface Heap {
+    /** Returns whether the counters show this percentage as free. */
+    boolean isFree(int percent);
+
+    /** Returns whether this percentage is free after collecting the garbage. */
+    boolean canAllocate(int percent);
+
+    /** Returns for how long the collectors have paused the process so far. */
+    long pausedMillis();
+  }
+
+  private final Heap heap;
+  private final AtomicBoolean ranOut = new AtomicBoolean();
+
+  /** The percentage of the trial that is requested or running, or 0 if there is none. */
+  private volatile int trialPercent;
+
+  private volatile boolean trialPassed;
+  private volatile int exhaustedLooks;
+  private volatile boolean fatal;
+  private volatile boolean closed;
+
+  // Only the thread that looks uses these fields.
+  private int fullLooks;
+  private boolean awaitsTrial;
+  private long pausedMillis;
+
+  HeapWatch(Heap heap) {
+    this.heap = heap;
+  }
+
+  static HeapWatch ofThisProcess() {
+    Runtime jvm = Runtime.getRuntime();
+    // The cycles of a concurrent collector do not pause the process.
+    GarbageCollectorMXBean[] collectors =
+        ManagementFactory.getGarbageCollectorMXBeans().stream()
+            .filter(collector -> !collector.getName().endsWith("Cycles"))
+            .toArray(GarbageCollectorMXBean[]::new);
+    return new HeapWatch(
+        new Heap() {
+          @Override
+          public boolean isFree(int percent) {
+            return jvm.totalMemory() - jvm.freeMemory() <= jvm.maxMemory() / 100 * (100 - percent);
+          }
+
+          @Override
+          public boolean canAllocate(int percent) {
+            return tryToAllocate(jvm.maxMemory() / 100 * percent);
+          }
+
+          @Override
+          public long pausedMillis() {
+            long millis = 0;
+            for (GarbageCollectorMXBean collector : collectors) {
+              millis += collector.getCollectionTime();
+            }
+            return millis;
+          }
+        });
+  }
+
+  /** The trial holds its memory softly, so that it cannot make another thread's allocation fail. */
+  private static boolean tryToAllocate(long bytes) {
+    try {
+      SoftReference<List<byte[]>> held = new SoftReference<>(new ArrayList<>());
+      for (long taken = 0; taken < bytes; taken += CHUNK_BYTES) {
+        if (!add(new byte[CHUNK_BYTES], held)) {
+          return false;
+        }
+      }
+      held.clear();
+      return true;
+    } catch (OutOfMemoryError e) {
+      return false;
+    }
+  }
+
+  private static boolean add(byte[] chunk, SoftReference<List<byte[]>> held) {
+    List<byte[]> chunks = held.get();
+    return chunks != null && chunks.add(chunk);
+  }
+
+  /**
+   * Starts the watch. All its threads start now, because that needs memory too.
+   *
+   * @param lastWords records why the process ends, and must allocate nothing
+   */
+  void start(Runnable lastWords) {
+    // The first use of a class allocates memory.
+    boolean unused = isOfHeap(new OutOfMemoryError()) || tryToAllocate(1);
+    Thread trials = Daemons.of("heap-trial", () -> repeat(this::runTrial));
+    Thread watch =
+        Daemons.of(
+            "heap-watch",
+            () -> {
+              repeat(
+                  () -> {
+                    look();
+                    LockSupport.unpark(trials);
+                  });
+              if (fatal) {
+                lastWords.run();
+              }
+            });
+    trials.start();
+    watch.start();
+    Daemons.of("heap-exit", () -> haltAfter(watch)).start();
+  }
+
+  private void haltAfter(Thread watch) {
+    repeat(() -> {});
+    for (long waited = 0; watch.isAlive() && waited < LAST_WORDS_MILLIS; waited += LOOK_MILLIS) {
+      pause();
+    }
+    if (fatal) {
+      Runtime.getRuntime().halt(ExitCode.NEEDS_RESTART);
+    }
+  }
+
+  private void repeat(Runnable step) {
+    while (!closed && !fatal) {
+      step.run();
+      pause();
+    }
+  }
+
+  private static void pause() {
+    LockSupport.parkNanos(LOOK_MILLIS * 1_000_000);
+  }
+
+  /** Runs the trial that a look has requested, if there is one. */
+  void runTrial() {
+    if (trialPercent > 0) {
+      trialPassed = heap.canAllocate(trialPercent);
+      trialPercent = 0;
+    }
+  }
+
+  /** Looks at the heap once. Only one thread may call this method. */
+  void look() {
+    long pausedBefore = pausedMillis;
+    pausedMillis = heap.pausedMillis();
+    boolean trying = trialPercent > 0;
+    int looks = exhaustedLooks;
+    if (heap.isFree(RECOVERED_PERCENT) || (awaitsTrial && !trying && trialPassed)) {
+      looks = 0;
+      fullLooks = 0;
+      awaitsTrial = false;
+    } else if (trying) {
+      // A trial is also slow on a busy machine, but then the time does not go to the collectors.
+      looks += pausedMillis - pausedBefore >= LOOK_MILLIS * THRASHING_PERCENT / 100 ? 1 : 0;
+    } else {
+      looks += awaitsTrial || ranOut.get() ? 1 : 0;
+      awaitsTrial = looks > 0 || ++fullLooks >= FULL_LOOKS;
+      if (awaitsTrial) {
+        trialPercent = looks > 0 ? RECOVERED_PERCENT : LEAST_PERCENT;
+      }
+    }
+    exhaustedLooks = looks;
+    ranOut.set(false);
+    if (looks >= EXHAUSTED_LOOKS) {
+      fatal = true;
+    }
+  }
+
+  /** Notes that a task has run out of memory. The heap counts as exhausted until it shows room. */
+  void taskRanOut() {
+    ranOut.set(true);
+  }
+
+  /** Returns whether the process will end unless memory is freed. */
+  boolean isExhausted() {
+    return ranOut.get() || exhaustedLooks > 0 || fatal;
+  }
+
+  /** Returns whether the process is about to end. */
+  boolean isFatal() {
+    return fatal;
+  }
+
+  /** Returns a handler that blames the jobs, and not Cairn, if an agent's thread lacks heap. */
+  FaultHandler before(FaultHandler others) {
+    return (what, cause) -> {
+      if (isOfHeap(cause)) {
+        fatal = true;
+        // The thread has left its work half done, and must not begin the next.
+        while (!closed) {
+          pause();
+        }
+      } else {
+        others.halt(what, cause);
+      }
+    };
+  }
+
+  private static boolean isOfHeap(@Nullable Throwable cause) {
+    String message = cause instanceof OutOfMemoryError ? String.valueOf(cause.getMessage()) : null;
+    for (String known : MESSAGES) {
+      if (message != null && message.startsWith(known)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+}
