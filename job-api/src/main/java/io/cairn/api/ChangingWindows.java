@@ -3,6 +3,7 @@ package io.cairn.api;
 import io.cairn.api.WindowHistory.Definition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,7 +119,9 @@ final class ChangingWindows<T, A> {
       if (panes.get(index).add(pane, record, now)) {
         timers.set(rules.nextDue(pane.start(), pane.end(), now));
       }
-      if (windows.areSessions() && index < cuts.size() && now < after(index).start()) {
+      if (index < cuts.size() && areAllSessions(index)) {
+        pane = mergeSessions(index, pane);
+      } else if (windows.areSessions() && index < cuts.size() && now < after(index).start()) {
         extendSession(index, pane.end());
       }
       counts |= emitUpdates(index, pane, now, results);
@@ -129,11 +132,34 @@ final class ChangingWindows<T, A> {
   /** Moves the cuts behind an old session, unless a later definition has begun for this key. */
   private void extendSession(int index, long end) {
     if (panes.subList(index + 1, panes.size()).stream().allMatch(Panes::isEmpty)) {
-      for (int later = index; later < cuts.size(); later++) {
-        WindowCut cut = cuts.get(later);
-        cuts.set(later, new WindowCut(Math.max(cut.start(), end), Math.max(cut.end(), end)));
+      moveCuts(index, end);
+    }
+  }
+
+  private void moveCuts(int first, long end) {
+    for (int later = first; later < cuts.size(); later++) {
+      WindowCut cut = cuts.get(later);
+      cuts.set(later, new WindowCut(Math.max(cut.start(), end), Math.max(cut.end(), end)));
+    }
+  }
+
+  private boolean areAllSessions(int first) {
+    return IntStream.range(first, panes.size()).allMatch(index -> windows(index).areSessions());
+  }
+
+  /**
+   * Lets an old session take in the sessions of later gaps that it has reached, and returns its
+   * bounds.
+   */
+  private PaneBounds mergeSessions(int index, PaneBounds session) {
+    PaneBounds merged = session;
+    for (Panes<T, A> later : panes.subList(index + 1, panes.size())) {
+      if (panes.get(index) instanceof PaneList<T, A> own && later instanceof PaneList<T, A> other) {
+        merged = own.takeOverlapping(merged, other);
       }
     }
+    moveCuts(index, merged.end());
+    return merged;
   }
 
   /** Returns whether the definition has a window with this pane that still takes records. */

@@ -68,8 +68,7 @@ final class Deduplication<K, T> implements KeyedOperator<K, T, T> {
         "the declared time applies to the stored keys, but the domain must be the same");
     EarlierSpans.assumeChanged(history, passed.newestSpan());
     history.record(
-        "it applies to the keys that are still remembered",
-        ParameterHistory.decisive(List.of(Deduplication::horizon)));
+        "it applies to the keys that are still remembered", List.of(Deduplication::horizon));
     var entries =
         new EarlierSpans.Entries<Long>(
             LongStream::of, Deduplication::horizon, () -> Long.MAX_VALUE);

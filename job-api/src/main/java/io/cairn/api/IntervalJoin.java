@@ -76,7 +76,7 @@ final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
         Math.max(state.firsts().state().newestSpan(), state.seconds().state().newestSpan()));
     history.record(
         "it applies to the records that are still kept",
-        ParameterHistory.decisive(List.of(IntervalJoin::firstKept, IntervalJoin::secondKept)));
+        List.of(IntervalJoin::firstKept, IntervalJoin::secondKept));
     base = EarlierSpans.base(history.number());
     earlierFirsts = state.firsts().earlier(history, Kept::at, IntervalJoin::firstKept);
     earlierSeconds = state.seconds().earlier(history, Kept::at, IntervalJoin::secondKept);

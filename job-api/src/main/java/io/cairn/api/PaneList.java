@@ -118,6 +118,27 @@ final class PaneList<T, A> implements Panes<T, A> {
     return dueFirst;
   }
 
+  /**
+   * Moves the later sessions of another list into one that they overlap, and returns its new
+   * bounds.
+   */
+  PaneBounds takeOverlapping(PaneBounds session, PaneList<T, A> later) {
+    int index = indexEndingAfter(session.start());
+    Pane<A> merged = panes.get(index);
+    while (!later.isEmpty() && later.panes.get(0).start() < merged.end()) {
+      Pane<A> next = later.panes.remove(0);
+      merged =
+          new Pane<>(
+              merged.start(),
+              Math.max(merged.end(), next.end()),
+              rules.aggregate().merge(merged.value(), next.value()));
+      panes.set(index, merged);
+      changed = true;
+      later.changed = true;
+    }
+    return new PaneBounds(merged.start(), merged.end());
+  }
+
   @Override
   public long nextEnd(long after) {
     long least = Long.MAX_VALUE;

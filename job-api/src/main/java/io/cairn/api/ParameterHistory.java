@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
@@ -216,11 +217,33 @@ final class ParameterHistory {
    * @param outcome what a change means for the stored state, for the check before an upgrade
    */
   void record(String outcome, Review review) {
+    record(changes -> CheckFinding.note(changes + "; " + outcome), review);
+  }
+
+  /**
+   * Does the same for a state whose entries expire. A change that lets them expire sooner cannot be
+   * reversed, because the old version would miss them.
+   *
+   * @param horizons give the earliest time that a generation keeps when it ends
+   */
+  void record(String outcome, List<ToLongFunction<Generation>> horizons) {
+    if (last.values().stream()
+        .anyMatch(former -> horizons.stream().anyMatch(horizon -> keepsLess(horizon, former)))) {
+      record(
+          changes ->
+              CheckFinding.irreversible(changes + "; " + outcome + ", and the older ones are lost"),
+          decisive(horizons));
+    } else {
+      record(outcome, decisive(horizons));
+    }
+  }
+
+  private void record(Function<String, CheckFinding> finding, Review review) {
     assume(number, values);
     List<String> changes = changes();
     boolean begins = last.values().stream().anyMatch(this::differs);
     if (!changes.isEmpty()) {
-      context.report(CheckFinding.note(String.join(", ", changes) + "; " + outcome));
+      context.report(finding.apply(String.join(", ", changes)));
     }
     number += begins ? 1 : 0;
     Generation current = Generation.current(number, values);
@@ -234,6 +257,12 @@ final class ParameterHistory {
       all.add(current);
       store.put(subject.state(), group, List.copyOf(all));
     }
+  }
+
+  private boolean keepsLess(ToLongFunction<Generation> horizon, Generation former) {
+    return !former.values().isEmpty()
+        && horizon.applyAsLong(new Generation(0, values, 0, 0))
+            > horizon.applyAsLong(new Generation(0, former.values(), 0, 0));
   }
 
   private boolean differs(Generation former) {
@@ -293,7 +322,7 @@ final class ParameterHistory {
   }
 
   /** Returns a review that keeps only the generations that decide one of these horizons. */
-  static Review decisive(List<ToLongFunction<Generation>> horizons) {
+  private static Review decisive(List<ToLongFunction<Generation>> horizons) {
     return (keyGroup, ended) ->
         ended.stream()
             .filter(

@@ -79,6 +79,12 @@ public interface ParameterStore {
   /** Deletes a keyed state that has not been declared. */
   void drop(String state);
 
+  /**
+   * Lets a new state of panes take back the same changes of its type as an earlier one. Both are
+   * declared.
+   */
+  void inheritChanges(String state, String earlier);
+
   /** Runs a visitor for the first keys of a declared value state, each as the current key. */
   void sampleKeys(String state, int most, Runnable visitor);
 

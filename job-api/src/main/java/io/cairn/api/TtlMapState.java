@@ -53,8 +53,7 @@ final class TtlMapState<M, V> implements MapState<M, V> {
         "TTL and time domain", "its entries get the declared TTL, but the domain must be the same");
     EarlierSpans.assumeChanged(history, spans.newestSpan());
     history.record(
-        "it applies to the entries that have not expired",
-        ParameterHistory.decisive(List.of(TtlMapState::horizon)));
+        "it applies to the entries that have not expired", List.of(TtlMapState::horizon));
     this.base = EarlierSpans.base(history.number());
     this.earlier =
         EarlierSpans.of(

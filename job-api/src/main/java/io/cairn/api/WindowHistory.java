@@ -74,6 +74,22 @@ final class WindowHistory<T, A> {
         });
     this.current = declare(history.number());
     declareEarlier();
+    PaneStore<T, A> former = stores.get(newest);
+    if (former != null) {
+      keepWayBack(former);
+    }
+  }
+
+  /** The old version can open new states only if they know which type its accumulators had. */
+  private void keepWayBack(PaneStore<T, A> former) {
+    stores.forEach(
+        (generation, store) -> {
+          for (String state : List.of(store.name(), PaneStore.trees(generation))) {
+            if (!stored.contains(state)) {
+              history.store().inheritChanges(state, former.name());
+            }
+          }
+        });
   }
 
   private Map<String, String> values(Windows windows) {

@@ -3,10 +3,13 @@ package io.cairn.encoding.migration;
 import io.cairn.encoding.migration.Conversion.Components;
 import io.cairn.encoding.migration.Conversion.Constants;
 import io.cairn.encoding.migration.Conversion.Field;
+import io.cairn.encoding.schema.Schema;
+import io.cairn.encoding.typed.DeclaredType;
 import io.cairn.encoding.typed.DeclaredType.Member;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Finds what has become of the stored components of a record, or the stored constants of an enum.
@@ -79,5 +82,67 @@ final class Matching {
       targets.add(origin == forward.targets().lastIndexOf(i) ? origin : NONE);
     }
     return targets;
+  }
+
+  /**
+   * Returns whether an annotation gives a stored component or constant another fate than a return
+   * to the earlier type would. The code is then a further version, whose schema only looks
+   * familiar.
+   */
+  static boolean contradictsReturn(Schema stored, DeclaredType type, Conversion forward) {
+    List<Member> members = type.members().all();
+    if (type.isOpaque()) {
+      return false;
+    }
+    if (stored instanceof Schema.EnumType old && forward instanceof Constants known) {
+      List<Integer> back = against(known, old.constants().size());
+      List<Integer> named = byName(old.constants(), members);
+      return IntStream.range(0, named.size())
+          .anyMatch(
+              i ->
+                  !named.get(i).equals(back.get(i))
+                      && isRenamed(old.constants().get(i), named.get(i), members));
+    }
+    if (stored instanceof Schema.RecordType old && forward instanceof Components known) {
+      return contradictsInRecord(old, type, known);
+    }
+    return stored instanceof Schema.Plain old
+        && forward instanceof Conversion.Parts known
+        && IntStream.range(0, type.parts().size())
+            .anyMatch(
+                i ->
+                    contradictsReturn(
+                        old.arguments().get(i), type.parts().get(i), known.parts().get(i)));
+  }
+
+  private static boolean contradictsInRecord(
+      Schema.RecordType old, DeclaredType type, Components forward) {
+    List<Member> members = type.members().all();
+    List<String> names = old.components().stream().map(Schema.Component::name).toList();
+    List<Integer> back = against(forward);
+    List<Integer> named = byName(names, members);
+    for (int i = 0; i < names.size(); i++) {
+      int target = named.get(i);
+      // A rename onto a component that is stored too is left over from an earlier change.
+      boolean annotated =
+          target == NONE
+              ? type.members().dropped().contains(names.get(i))
+              : isRenamed(names.get(i), target, members)
+                  && Collections.frequency(named, target) == 1;
+      int earlier = back.get(i);
+      if ((annotated && target != earlier)
+          || (earlier != NONE
+              && contradictsReturn(
+                  old.components().get(i).type(),
+                  type.parts().get(earlier),
+                  forward.fields().get(i).conversion()))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean isRenamed(String stored, int target, List<Member> members) {
+    return target != NONE && !members.get(target).name().equals(stored);
   }
 }

@@ -234,8 +234,7 @@ final class Planner {
       throws SchemaMismatchException {
     Planner ofKeys = nested();
     Plan plan = ofKeys.plan(stored, type, forward);
-    boolean merges = ofKeys.changes.kept.stream().anyMatch(change -> change.startsWith("merges "));
-    if (merges || !ofKeys.changes.losses.isEmpty()) {
+    if (!ofKeys.changes.merges.isEmpty() || !ofKeys.changes.losses.isEmpty()) {
       throw new SchemaMismatchException("different keys of its map could become equal", FUNCTION);
     }
     if (ofKeys.addsComponents) {
@@ -367,7 +366,7 @@ final class Planner {
       }
       String is = now.constants().get(target);
       if (targets.indexOf(target) != targets.lastIndexOf(target) && !was.equals(is)) {
-        changes.kept.add("merges %s.%s into %s".formatted(now.name(), was, is));
+        changes.merges.add("merges %s.%s into %s".formatted(now.name(), was, is));
         changes.obstacles.add("it merges constants of " + now.name());
       } else if (!was.equals(is)) {
         changes.kept.add("renames %s.%s to %s".formatted(now.name(), was, is));

@@ -9,6 +9,7 @@ import java.util.Set;
 @Internal
 public final class SchemaChanges {
   final Set<String> kept = new LinkedHashSet<>();
+  final Set<String> merges = new LinkedHashSet<>();
   final Set<Loss> losses = new LinkedHashSet<>();
   final Set<String> obstacles = new LinkedHashSet<>();
 
@@ -29,6 +30,11 @@ public final class SchemaChanges {
     return List.copyOf(kept);
   }
 
+  /** Returns the changes after which constants cannot be told apart any more. */
+  public List<String> merges() {
+    return List.copyOf(merges);
+  }
+
   public List<Loss> losses() {
     return List.copyOf(losses);
   }
@@ -45,6 +51,7 @@ public final class SchemaChanges {
 
   void addAll(SchemaChanges other) {
     kept.addAll(other.kept);
+    merges.addAll(other.merges);
     losses.addAll(other.losses);
     obstacles.addAll(other.obstacles);
     rewrites |= other.rewrites;

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The schemas that the values of one state may have, in one task. This class is immutable.
@@ -135,6 +136,55 @@ public final class SchemaHistory {
   }
 
   /**
+   * Returns this history with the changes that another state can take back. Both states must hold
+   * containers of the same type, as {@code value<panes(A)>} and {@code map<K,pane-node(A)>} do.
+   */
+  public SchemaHistory withStepsOf(SchemaHistory other) {
+    List<Step> taken = new ArrayList<>();
+    for (Step step : other.steps) {
+      Step own = transplanted(Schema.parse(schema), Schema.parse(step.schema()), step.forward(), 2);
+      if (own == null) {
+        return this;
+      }
+      taken.add(own);
+    }
+    return new SchemaHistory(schema, tag, older, taken, nextKeyGroup);
+  }
+
+  /**
+   * Puts the content of another container, with its conversion, in the place of the last argument.
+   */
+  private static @Nullable Step transplanted(
+      Schema own, Schema other, Conversion forward, int depth) {
+    if (depth == 0) {
+      return new Step(other.text(), forward);
+    }
+    if (!(own instanceof Schema.Plain outer
+        && other instanceof Schema.Plain source
+        && forward instanceof Conversion.Parts known)) {
+      return null;
+    }
+    List<Schema> arguments = new ArrayList<>(outer.arguments());
+    int last = source.arguments().size() - 1;
+    Step content =
+        transplanted(
+            arguments.remove(arguments.size() - 1),
+            source.arguments().get(last),
+            known.parts().get(last),
+            depth - 1);
+    if (content == null) {
+      return null;
+    }
+    List<Conversion> parts = new ArrayList<>();
+    arguments.forEach(argument -> parts.add(new Conversion.Copy(argument, true)));
+    parts.add(content.forward());
+    arguments.add(Schema.parse(content.schema()));
+    return new Step(
+        new Schema.Plain(outer.word(), outer.brackets(), arguments).text(),
+        new Conversion.Parts(outer.word(), parts));
+  }
+
+  /**
    * Declares the type of the state, such as {@code map<K,V>}.
    *
    * @param keepsVersions false if a release before 0.5.0 may have to read the state
@@ -143,13 +193,25 @@ public final class SchemaHistory {
     return evolve(type, keepsVersions, false);
   }
 
-  /** Does the same as {@link #evolve} for the keys of an operator, which keep their bytes. */
-  public Evolved evolveKeys(DeclaredType type, boolean keepsVersions)
+  /**
+   * Declares the type of the state, in an upgrade or in a rollback.
+   *
+   * @param rollback whether the code is known to be a previous version. Its annotations then speak
+   *     of still older schemas, and do not overrule a return to the recorded one.
+   */
+  public Evolved evolve(DeclaredType type, boolean keepsVersions, boolean rollback)
       throws SchemaMismatchException {
-    return evolve(type, keepsVersions, true);
+    return change(type, keepsVersions, rollback, false);
   }
 
-  private Evolved evolve(DeclaredType declared, boolean keepsVersions, boolean ofKeys)
+  /** Does the same as {@link #evolve} for the keys of an operator, which keep their bytes. */
+  public Evolved evolveKeys(DeclaredType type, boolean keepsVersions, boolean rollback)
+      throws SchemaMismatchException {
+    return change(type, keepsVersions, rollback, true);
+  }
+
+  private Evolved change(
+      DeclaredType declared, boolean keepsVersions, boolean rollback, boolean ofKeys)
       throws SchemaMismatchException {
     Planner planner = new Planner();
     String text = declared.schema().text();
@@ -161,7 +223,9 @@ public final class SchemaHistory {
     DeclaredType type = clear ? declared : DeclaredType.opaque(text, null);
     Schema stored = Schema.parse(schema);
     Step last = steps.isEmpty() ? null : steps.get(steps.size() - 1);
-    if (last != null && !isReturnTo(last, stored, type.schema())) {
+    if (last != null
+        && (!isReturnTo(last, stored, type.schema())
+            || (!rollback && Matching.contradictsReturn(stored, type, last.forward())))) {
       last = null;
     }
     planner.changes.isReturn = last != null;

@@ -226,6 +226,11 @@ public final class KeyedStateStore implements AutoCloseable {
     versions.follow(rules);
   }
 
+  /** Lets a new state take back the same changes of its type as an earlier one. Both are open. */
+  public void inheritChanges(String state, String earlier) {
+    StateVersions.inherit(openDatabase(), state, earlier);
+  }
+
   /** Returns whether {@link #migrate} has work left. */
   public boolean isMigrating() {
     return versions.hasWork();

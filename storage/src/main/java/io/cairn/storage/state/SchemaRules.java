@@ -15,12 +15,19 @@ import java.util.function.Consumer;
  * Applies the type that new code declares to a stored state, and tells users what that means.
  *
  * @param keepsVersions false if a release before 0.5.0 may have to restore the state
+ * @param rollback whether the code is known to be a previous version
  * @param findings gets what users should know. It decides whether a loss has their consent.
  */
-public record SchemaRules(boolean keepsVersions, Consumer<CheckFinding> findings) {
+public record SchemaRules(
+    boolean keepsVersions, boolean rollback, Consumer<CheckFinding> findings) {
 
   /** The rules outside a job, which allow every change that can be made. */
   static final SchemaRules PERMISSIVE = new SchemaRules(true, finding -> {});
+
+  /** Creates the rules for code that is not known to be a previous version. */
+  public SchemaRules(boolean keepsVersions, Consumer<CheckFinding> findings) {
+    this(keepsVersions, false, findings);
+  }
 
   /** A state's history under the new code, and the reader of its values. */
   public record Opened(SchemaHistory history, StoredValues values) {}
@@ -39,7 +46,7 @@ public record SchemaRules(boolean keepsVersions, Consumer<CheckFinding> findings
     for (SchemaHistory one : stored) {
       SchemaHistory.Evolved evolved;
       try {
-        evolved = one.evolve(type, keepsVersions);
+        evolved = one.evolve(type, keepsVersions, rollback);
       } catch (SchemaMismatchException e) {
         throw refusal(what, "", e);
       }
@@ -70,7 +77,7 @@ public record SchemaRules(boolean keepsVersions, Consumer<CheckFinding> findings
   /** Returns the history of an operator's keys under the new code. */
   SchemaHistory openKeys(SchemaHistory stored, DeclaredType type) {
     try {
-      SchemaHistory.Evolved evolved = stored.evolveKeys(type, keepsVersions);
+      SchemaHistory.Evolved evolved = stored.evolveKeys(type, keepsVersions, rollback);
       report("the key", "", evolved.changes());
       return evolved.history();
     } catch (SchemaMismatchException e) {
@@ -95,6 +102,9 @@ public record SchemaRules(boolean keepsVersions, Consumer<CheckFinding> findings
   }
 
   private void report(String what, String name, SchemaChanges changes) {
+    for (String merge : changes.merges()) {
+      findings.accept(CheckFinding.dropsData(what + ": " + merge));
+    }
     if (!changes.kept().isEmpty()) {
       findings.accept(CheckFinding.note(what + ": " + String.join(", ", changes.kept())));
     }

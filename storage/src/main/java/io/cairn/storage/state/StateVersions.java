@@ -86,6 +86,18 @@ final class StateVersions {
     }
   }
 
+  static void inherit(StateDatabase database, String name, String earlier) {
+    try {
+      SchemaHistory own = database.schemas().history(name);
+      SchemaHistory other = database.schemas().history(earlier);
+      if (own != null && other != null) {
+        database.schemas().record(name, own.withStepsOf(other));
+      }
+    } catch (RocksDBException e) {
+      throw new StateAccessException("cannot record the schema of state " + name, e);
+    }
+  }
+
   /** Records the type of the keys, or checks it against the recorded one. */
   void openKeys(StateDatabase database, DeclaredType type) {
     try {

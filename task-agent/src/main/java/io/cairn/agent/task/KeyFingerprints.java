@@ -91,7 +91,7 @@ public final class KeyFingerprints {
     if (task.spec().inherited().checked()
         || task.spec().restoredCheckpoint() == 0
         || !readsEnums(task)) {
-      return Optional.of(CheckFinding.note(WARNING));
+      return Optional.of(CheckFinding.notChecked(WARNING));
     }
     throw new IllegalStateException(
         "the key function gives other keys than in the process that wrote the state, so the state"

@@ -286,6 +286,11 @@ public final class TaskParameters implements ParameterStore {
   }
 
   @Override
+  public void inheritChanges(String state, String earlier) {
+    store.inheritChanges(state, earlier);
+  }
+
+  @Override
   public void sampleKeys(String state, int most, Runnable visitor) {
     store.forFirstKeys(state, most, (key, keyGroup) -> visitor.run());
   }
