@@ -139,7 +139,7 @@ public final class ChangeRun {
     must(upgrade);
     bed.pass(Duration.ofMillis(random.nextInt(3_000)));
     List<String> rollback = command("rollback", "--yes");
-    noteConsent(rollback, must(rollback), false);
+    noteConsent(rollback, must(rollback), present, Trouble.NONE);
     tally.add("rollbacks during an upgrade");
     requireRunning();
   }
@@ -171,7 +171,7 @@ public final class ChangeRun {
         require(result.exitCode() == 0 && !repeats(result), "an exact change is not made");
       }
       if (result.exitCode() == 0) {
-        noteConsent(words, result, trouble != Trouble.NONE);
+        noteConsent(words, result, target, trouble);
         tally.add(upgrades ? "upgrades" : "rollbacks");
         present = target;
         break;
@@ -182,6 +182,7 @@ public final class ChangeRun {
               + (result.text().contains("unfinished work")
                   ? " for unfinished work"
                   : " otherwise"));
+      ended |= trouble == Trouble.FAILING && job().hasEnded(); // It has used up its restarts.
       require(
           deployed().equals(present) && job().hasEnded() == ended,
           "a refused command has changed the job");
@@ -196,7 +197,7 @@ public final class ChangeRun {
       }
     }
     set(Conditions.healthy(conditions.input()));
-    if (ended && !present.equals(target)) {
+    if (job().hasEnded() && !present.equals(target)) {
       must(List.of("job", "restart", name, "--yes"));
     }
     requireRunning();
@@ -222,14 +223,7 @@ public final class ChangeRun {
     return words.contains("upgrade")
         ? isPlain(present, target)
         : isPlain(target, present)
-            && present.lostIn(target).stream().noneMatch(node -> node.kind().holdsRecords())
-            && keepsKeys(target);
-  }
-
-  /** State that was written under other keys is not found again, so such a return is not exact. */
-  private boolean keepsKeys(Version target) {
-    return target.stages().stream()
-        .allMatch(old -> present.node(old.id()).orElseThrow().keys() == old.keys());
+            && present.lostIn(target).stream().noneMatch(node -> node.kind().holdsRecords());
   }
 
   private void cause(Trouble trouble, Version target) throws Exception {
@@ -272,22 +266,40 @@ public final class ChangeRun {
     return words.size() > before;
   }
 
-  /** A healthy job takes a cut, so it may lose only the records that wait within an operator. */
-  private void noteConsent(List<String> words, Testbed.Result result, boolean inTrouble) {
+  private void noteConsent(
+      List<String> words, Testbed.Result result, Version target, Trouble trouble) {
     if (repeats(result)) {
       require(words.contains("--yes"), "the job has returned to the cut without consent");
       tally.add("returns to the cut");
       records.allowRepetition(beforeCut, conditions.input());
+      if (target.node(Version.AUDIT).isEmpty()) {
+        // The input since the cut passes through a version without the second sink.
+        records.allowLoss(Version.AUDIT, conditions.input());
+      }
     }
     for (String word : words) {
       if (word.startsWith("--drop-state=")) {
         String operator = word.split("[=/]", -1)[1];
-        if (inTrouble || present.node(operator).orElseThrow().kind().holdsRecords()) {
+        if (mayLose(present.node(operator).orElseThrow(), trouble, result)) {
           tally.add("consents to a loss");
           records.allowLoss(operator, conditions.input());
         }
       }
     }
+  }
+
+  /**
+   * Says where a dropped state may cost records. A job that runs takes a cut, which finishes what
+   * it can. The state of an ended job is known, so the command must have named the loss.
+   */
+  private boolean mayLose(Version.Node dropped, Trouble trouble, Testbed.Result result) {
+    return switch (trouble) {
+      case NONE, NEXT_FAILS -> dropped.kind().holdsRecords();
+      case SINK_DOWN -> dropped.kind().holdsRecords() || present.sinks().contains(dropped);
+      case CANCELLED, SINK_DOWN_AND_CANCELLED ->
+          result.text().contains(dropped.id() + ": unfinished work is lost");
+      case FAILING, HANGING -> true;
+    };
   }
 
   private static boolean repeats(Testbed.Result result) {

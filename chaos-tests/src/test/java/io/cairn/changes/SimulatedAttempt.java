@@ -1,5 +1,6 @@
 package io.cairn.changes;
 
+import io.cairn.agent.app.DirectChecks;
 import io.cairn.agent.app.ViewRules;
 import io.cairn.agent.channel.DataAddress;
 import io.cairn.agent.runtime.SteppedAttempt;
@@ -91,6 +92,7 @@ final class SimulatedAttempt implements TaskDirectories, TaskListener {
                 state.spec().graph().operators().stream().map(OperatorNode::parallelism).toList());
     JobPlan plan = definition.plan();
     try {
+      DirectChecks.beforeStart(host.store(), deploy);
       restore(plan);
       AttemptSpec spec =
           new AttemptSpec(
@@ -105,9 +107,10 @@ final class SimulatedAttempt implements TaskDirectories, TaskListener {
                   plan.tasks(), new TaskPlace("a1", new DataAddress("localhost", 1), 0)),
               0,
               new InheritedStates(
-                  deploy.getNewCode(),
-                  Set.copyOf(deploy.getDroppedStatesList()),
-                  deploy.getTransactionsCommitted()),
+                      deploy.getNewCode(),
+                      Set.copyOf(deploy.getDroppedStatesList()),
+                      deploy.getTransactionsCommitted())
+                  .inRollback(deploy.getChange().getRollback()),
               deploy.getFormatLevel(),
               Map.of());
       tasks = new SteppedAttempt(spec, host.resources(), this, this);

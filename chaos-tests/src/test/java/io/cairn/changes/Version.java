@@ -30,9 +30,9 @@ public record Version(int number, boolean wide, List<Node> stages, List<Node> si
     TABLE,
     TOPIC;
 
-    /** Returns whether records wait in such an operator even at an aligned checkpoint. */
+    /** Returns whether records wait in such an operator even after the cut of an upgrade. */
     boolean holdsRecords() {
-      return this == CALL || this == DELAY || this == WINDOW || this == JOIN;
+      return this == DELAY || this == WINDOW || this == JOIN;
     }
   }
 

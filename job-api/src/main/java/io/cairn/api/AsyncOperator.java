@@ -1,5 +1,6 @@
 package io.cairn.api;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,6 +26,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class AsyncOperator<T, R> implements WakingOperator<T, R> {
   private static final String IN_FLIGHT = "in-flight";
+
+  /**
+   * How long a cut waits for open calls. After 10 seconds, the leader would take the task for
+   * stuck.
+   */
+  private static final Duration FINISH_WITHIN = Duration.ofSeconds(8);
 
   // CompletableFuture uses one thread for all timeouts in the JVM. That thread inherits the context
   // class loader of the thread that starts it. Start it now with Cairn's class loader, so that it
@@ -245,6 +252,19 @@ final class AsyncOperator<T, R> implements WakingOperator<T, R> {
       return new TimeoutException("a call was not answered within " + millis + " ms");
     }
     return cause;
+  }
+
+  @Override
+  public void finish(Output<R> out) throws Exception {
+    long deadline = System.nanoTime() + FINISH_WITHIN.toNanos();
+    while (!inFlight.isEmpty()) {
+      Request<T, R> next = completed.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+      if (next == null) {
+        return;
+      }
+      take(next, out);
+      startCalls();
+    }
   }
 
   @Override

@@ -27,7 +27,13 @@ public record CheckFinding(Kind kind, String text, String consent) {
     /** A sink's output is visible before a checkpoint completes, so it cannot be held back. */
     WRITES_AT_ONCE,
     /** The check has failed on a stored state that the code does not declare. The text names it. */
-    UNDECLARED
+    UNDECLARED,
+    /** The check has failed, because records or timers would be lost without the user's consent. */
+    UNFINISHED,
+    /**
+     * The new version cannot take over some unfinished work, which the old one finishes at its cut.
+     */
+    NEEDS_CUT
   }
 
   /** Checks that nothing is null. */

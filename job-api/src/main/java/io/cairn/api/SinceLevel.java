@@ -102,5 +102,8 @@ public final class SinceLevel {
   /** The values of a state may have versions. */
   public static final int VALUE_VERSIONS = 13;
 
+  /** A keyed task stores the names of the timers that its code has declared. */
+  public static final int TIMER_NAMES = 14;
+
   private SinceLevel() {}
 }

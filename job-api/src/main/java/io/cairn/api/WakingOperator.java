@@ -26,6 +26,9 @@ public interface WakingOperator<T, R> extends Operator<T, R> {
   /** Emits the results that are ready. It is called between two records. */
   void work(Output<R> out) throws Exception;
 
+  /** Waits for a limited time for all outstanding results, and emits them. */
+  default void finish(Output<R> out) throws Exception {}
+
   /**
    * Returns how many more records the operator accepts now. At 0, the task reads neither records
    * nor barriers until it is woken. If a record arrives nevertheless, the operator must keep it.

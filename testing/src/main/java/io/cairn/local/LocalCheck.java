@@ -82,7 +82,8 @@ public record LocalCheck(List<String> refusals, List<String> findings, Set<Strin
         dropped.add(operator.id());
       }
     }
-    dropped.addAll(of(earlier, cut, new InheritedStates(true, dropped)).undeclared());
+    dropped.addAll(
+        of(earlier, cut, new InheritedStates(true, dropped).inRollback(true)).undeclared());
     return dropped;
   }
 

@@ -12,6 +12,7 @@ import io.cairn.agent.task.exchange.Barrier;
 import io.cairn.api.Internal;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
+import io.cairn.api.OperatorCode;
 import io.cairn.api.bare.BarrierKind;
 import io.cairn.local.StateRestore;
 import io.cairn.protocol.FormatLevel;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 
 /**
  * Runs a whole job in the test's thread, with the same tasks, channels and state store as on an
@@ -309,13 +311,24 @@ public final class SteppedJob implements AutoCloseable {
    */
   public void goOn(JobDefinition next) throws Exception {
     take(false, true);
-    restart(next);
+    // After a cut, the only unfinished work that a task can give up is its undeclared timers.
+    restart(
+        next,
+        next.plan().nodes().stream()
+            .filter(node -> node.code() instanceof OperatorCode.OfKeyed<?, ?, ?>)
+            .map(node -> node.id() + InheritedStates.UNFINISHED)
+            .collect(Collectors.toSet()));
   }
 
   /** Restores the last checkpoint with another definition of the job; see {@link #goOn}. */
   public void restart(JobDefinition next) throws Exception {
+    restart(next, Set.of());
+  }
+
+  /** Does the same without some states, each named as {@code operator/state}. */
+  public void restart(JobDefinition next, Set<String> dropped) throws Exception {
     tasks.stop();
-    tasks = start(next, new InheritedStates(true, Set.of()));
+    tasks = start(next, new InheritedStates(true, dropped));
     job = next;
   }
 

@@ -243,7 +243,8 @@ public final class StreamRun<T, R> implements AutoCloseable {
 
   /**
    * Takes a checkpoint, and restores it with a new version of the pipeline. As in a cluster, the
-   * new version must declare all states of the old one.
+   * new version must declare all states of the old one. The operators and the named timers that it
+   * lacks are dropped, as with {@code --drop-state}.
    */
   public void upgrade(Function<Stream<T>, Stream<R>> pipeline) throws Exception {
     job.goOn(definition(pipeline));

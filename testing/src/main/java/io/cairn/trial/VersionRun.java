@@ -94,10 +94,11 @@ final class VersionRun {
           run.unwatched(runs.defined(stage.version().job(), arguments), arguments);
       inherited =
           new InheritedStates(
-              true,
-              stage.start() == Start.ROLLBACK
-                  ? LocalCheck.onlyInLater(checked, cut)
-                  : Set.copyOf(stage.dropped()));
+                  true,
+                  stage.start() == Start.ROLLBACK
+                      ? LocalCheck.onlyInLater(checked, cut)
+                      : Set.copyOf(stage.dropped()))
+              .inRollback(stage.start() == Start.ROLLBACK);
       if (stage.start() == Start.ROLLBACK) {
         droppedByRollback.addAll(inherited.dropped());
       }

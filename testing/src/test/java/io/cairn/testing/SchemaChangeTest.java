@@ -173,4 +173,32 @@ class SchemaChangeTest {
       assertEquals(List.of("[Brief[second=3]] Brief[second=3]"), run.emitted());
     }
   }
+
+  record Noted(@Default("1") int count, @RenamedFrom("sum") int total, int second) {}
+
+  /** With 64 panes the new windows have a tree, which the old ones had not. */
+  @ParameterizedTest
+  @ValueSource(ints = {2, 64})
+  void theOldVersionReturnsAfterTheWindowsAndTheAccumulatorHaveChangedAtOnce(int panes)
+      throws Exception {
+    Function<Stream<Integer>, Stream<String>> old =
+        in -> sums(olds(in), 1, (a, b) -> new Old(b.second(), a.sum() + b.sum()));
+    try (var run = StreamRun.of(Integer.class, old)) {
+      run.process(1);
+      run.upgrade(
+          in ->
+              sums(
+                  in.map(second -> new Noted(1, second, second), Noted.class)
+                      .withWatermarks(one -> Instant.ofEpochSecond(one.second()), ofDays(1)),
+                  panes,
+                  (a, b) -> new Noted(1, a.total() + b.total(), b.second())));
+      for (int second = 2; second <= 30; second++) {
+        run.process(second);
+      }
+      run.upgrade(old);
+      run.endOfInput();
+      assertEquals("Old[second=1, sum=1]", run.emitted().get(0));
+      assertTrue(run.emitted().contains("Old[second=30, sum=" + (panes == 2 ? 59 : 464) + "]"));
+    }
+  }
 }

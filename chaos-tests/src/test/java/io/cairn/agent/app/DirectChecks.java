@@ -4,11 +4,13 @@ import io.cairn.agent.GraphJson;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
+import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.JobCheck;
 import io.cairn.protocol.v1.PlanAnswer;
 import io.cairn.protocol.v1.PlanQuestion;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.state.StateResources;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -31,7 +33,13 @@ public final class DirectChecks {
     }
     JobCheck check = question.getCheck();
     return PlanAnswer.newBuilder()
-        .addAllChecks(versions.run(check, definition, arguments, versions.outlines(check)))
+        .addAllChecks(
+            versions.run(
+                check, definition, arguments, versions.outlines(check), versions.losses(check)))
         .build();
+  }
+
+  public static void beforeStart(BlobStore store, Deploy deploy) throws IOException {
+    LossCheck.beforeStart(store, deploy);
   }
 }

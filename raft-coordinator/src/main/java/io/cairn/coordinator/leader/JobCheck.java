@@ -29,7 +29,8 @@ public record JobCheck(
     @Field(4) String root,
     @Field(5) List<Snapshot> snapshots,
     @Field(6) List<String> droppedStates,
-    @Field(7) List<Snapshot> otherSnapshots) {
+    @Field(7) List<Snapshot> otherSnapshots,
+    @Field(8) @Nullable CodeChange change) {
 
   /**
    * The room for {@link #otherSnapshots}, a quarter of a message. It is enough for 5,000 tasks. A
@@ -63,8 +64,10 @@ public record JobCheck(
    *
    * @param graph the graph of the new version
    * @param dropped the operators and states that the new version does not get
+   * @param rollback whether the new version is a previous one that gets today's state
    */
-  public static JobCheck of(ClusterState state, JobId id, JobGraph graph, List<String> dropped) {
+  public static JobCheck of(
+      ClusterState state, JobId id, JobGraph graph, List<String> dropped, boolean rollback) {
     JobState job = state.job(id);
     Set<String> without = new TreeSet<>(dropped);
     CheckpointState cut = job == null ? null : job.checkpoint(job.newestCompleted());
@@ -98,7 +101,10 @@ public record JobCheck(
         root,
         snapshots,
         without.stream().filter(name -> name.contains("/")).toList(),
-        asManyAsFit(others));
+        asManyAsFit(others),
+        job == null || cut == null
+            ? null
+            : CodeChange.toCheck(state.existing(id), job, cut, without, rollback));
   }
 
   private static List<Snapshot> otherTasks(JobGraph then, CheckpointState cut, OperatorNode now) {

@@ -10,7 +10,9 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.SavepointInfo;
 import io.cairn.coordinator.checkpoint.state.SavepointName;
+import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.leader.CodeChange;
 import io.cairn.coordinator.replication.Term;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.RegionAttempt;
@@ -45,6 +47,10 @@ final class JobViews {
     }
     if (!ended && job.attempt() != null) {
       addRegions(view, job.attempt());
+    }
+    Upgrade upgrade = job.versions().pending();
+    if (upgrade != null) {
+      view.addAllFinishing(CodeChange.operatorsOf(upgrade.request().dropped()));
     }
     for (CheckpointState open : job.unfinished()) {
       SavepointInfo info = open.savepoint();

@@ -19,6 +19,7 @@ import io.cairn.coordinator.checkpoint.state.SavepointInfo;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.codec.RecordCodec;
+import io.cairn.coordinator.leader.CodeChange;
 import io.cairn.coordinator.leader.files.StorePaths;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.OperatorRestore;
@@ -90,8 +91,10 @@ final class TaskRestores {
     if (info != null) {
       deploy.setRestoreRoot(StorePaths.checkpoint(job.id(), cut));
     }
+    SortedSet<String> dropped = addDropped(deploy, job, cut);
+    addRollback(deploy, job, job, cut, dropped, tasks);
     return new TaskRestores(job, job.graphOf(cut), task -> handle(cut, task))
-        .addShare(deploy, tasks, addDropped(deploy, job, cut));
+        .addShare(deploy, tasks, dropped);
   }
 
   /**
@@ -130,6 +133,20 @@ final class TaskRestores {
     return job.status() == JobStatus.FINISHED && job.newestCompleted().equals(cut.id());
   }
 
+  /** No task restores a dropped operator, so one agent searches it for unfinished work. */
+  private static void addRollback(
+      Deploy.Builder deploy,
+      JobState job,
+      JobState writer,
+      CheckpointState cut,
+      SortedSet<String> dropped,
+      List<Integer> tasks) {
+    if (CodeChange.isRollback(job)) {
+      CodeChange change = CodeChange.toStart(job, writer, cut, dropped, tasks.contains(0));
+      deploy.setChange(RecordCodec.encode(change, io.cairn.protocol.v1.CodeChange.parser()));
+    }
+  }
+
   private static boolean addOrigin(
       Deploy.Builder deploy,
       ClusterState state,
@@ -153,6 +170,7 @@ final class TaskRestores {
         .addAllDroppedStates(origin.droppedStates())
         .setRestoreRoot(
             info == null ? StorePaths.job(source.id()) : StorePaths.checkpoint(source.id(), cut));
+    addRollback(deploy, job, source, cut, origin.dropped(), tasks);
     return new TaskRestores(job, source.graphOf(cut), task -> handle(cut, task))
         .addShare(deploy, tasks, origin.dropped());
   }

@@ -208,4 +208,32 @@ class NameHistoryTest {
     assertEquals(7, MetadataCodec.decode(metadata).spec().policy().get(Setting.RETAINED));
     assertArrayEquals(metadata, MetadataCodec.encode(cluster.state(), FIRST, new CheckpointId(1)));
   }
+
+  @Test
+  void aNameDoesNotContinueFromBeforeAnImportWithoutConsent() {
+    cluster.run(SHOP, "a1").stop("shop", "last");
+    cluster.restore(SHOP, savepoint("last-1"), true).cancel("shop").submit(SHOP).accepted();
+    cluster.cancel("shop").restore(SHOP, savepoint("imported-1"), true).cancel("shop");
+
+    cluster
+        .submit(SHOP)
+        .refused("cairn job restore hdfs://nn:8020/cairn/jobs/1/savepoints/imported-1", "--older");
+    cluster.restore(SHOP, savepoint("last-1"), false).refused("undoes the import", "--older");
+    cluster.restore(SHOP, savepoint("imported-1"), false).accepted().cancel("shop");
+    cluster.submit(SHOP, OLDER);
+    assertStartsFrom(1, 1);
+  }
+
+  private static ForeignCheckpoint savepoint(String directory) {
+    ForeignCheckpoint of = SeveralJobs.files("cluster-x", FIRST, 1, 3);
+    return new ForeignCheckpoint(
+        of.store(),
+        "jobs/1/savepoints/" + directory,
+        of.clusterId(),
+        FIRST,
+        of.checkpoint(),
+        of.attempt(),
+        of.floors(),
+        of.handles());
+  }
 }

@@ -37,7 +37,13 @@ public final class OperatorStateNames {
   public static final String PREPARED = "prepared";
 
   /** The list of an unaligned checkpoint's in-flight records. See {@code InFlightRecords}. */
-  public static final String IN_FLIGHT = OperatorStateStore.RUNTIME_PREFIX + "overtaken";
+  public static final String IN_FLIGHT = OperatorStateStore.IN_FLIGHT;
+
+  /** The list of the records whose asynchronous calls are open. */
+  public static final String OPEN_CALLS = LIST + "in-flight";
+
+  /** The list of the timers that a keyed operator has declared. See {@code DeclaredTimers}. */
+  public static final String TIMERS = OperatorStateStore.RUNTIME_PREFIX + "timers";
 
   /**
    * The list in which a keyed task stores the watermark of each key group. See {@code GroupTimes}.

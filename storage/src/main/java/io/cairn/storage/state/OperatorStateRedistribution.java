@@ -48,6 +48,9 @@ final class OperatorStateRedistribution {
     old.forEach(state -> names.addAll(state.entries().keySet()));
     InMemoryOperatorState result = new InMemoryOperatorState();
     names.forEach(name -> result.put(name, redistribution.entry(name)));
+    if (names.contains(OperatorStateStore.IN_FLIGHT)) {
+      result.put(OperatorStateStore.IN_FLIGHT_SHARED, new byte[] {1});
+    }
     return result;
   }
 

@@ -24,6 +24,15 @@ public interface OperatorStateStore {
    */
   String RUNTIME_PREFIX = "cairn.";
 
+  /** The list of an unaligned checkpoint's in-flight records. */
+  String IN_FLIGHT = RUNTIME_PREFIX + "overtaken";
+
+  /**
+   * A flag that a rescale sets if it has given the in-flight records of all old tasks to each new
+   * one.
+   */
+  String IN_FLIGHT_SHARED = IN_FLIGHT + ".shared";
+
   /**
    * The name prefix of the lists that hold the schema of another entry. They are sets, so a rescale
    * keeps equal elements only once.

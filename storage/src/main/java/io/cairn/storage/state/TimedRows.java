@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,6 +114,27 @@ public final class TimedRows {
         head.until = head.rows.last();
       }
       updateEarliest(group);
+    }
+  }
+
+  /**
+   * Visits the tag and the time of each timer, with its key as the current key. The visitor may
+   * remove it.
+   */
+  public void forEach(ObjLongConsumer<String> visitor) {
+    try {
+      family.forEachRow(
+          start(0),
+          start(heads.length),
+          (row, nothing) -> {
+            int keyAt = TIME_END + Integer.BYTES;
+            int tagAt = keyAt + ByteBuffer.wrap(row).getInt(TIME_END);
+            currentKey.set(Arrays.copyOfRange(row, keyAt, tagAt), firstGroup + groupOf(row));
+            visitor.accept(
+                new String(row, tagAt, row.length - tagAt, StandardCharsets.UTF_8), timeOf(row));
+          });
+    } finally {
+      currentKey.clear();
     }
   }
 

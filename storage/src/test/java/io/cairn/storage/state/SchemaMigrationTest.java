@@ -33,6 +33,8 @@ import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a store does, and says, when new code opens it with other types. */
 class SchemaMigrationTest {
@@ -42,6 +44,7 @@ class SchemaMigrationTest {
   private final StateResources resources = new StateResources(8 << 20, 8 << 20);
   private final List<String> findings = new ArrayList<>();
   private boolean keepsVersions = true;
+  private boolean rollback;
   private int snapshots;
 
   private enum Tier {
@@ -96,6 +99,7 @@ class SchemaMigrationTest {
       store.follow(
           new SchemaRules(
               keepsVersions,
+              rollback,
               one -> findings.add((one.kind() + " " + one.text() + " " + one.consent()).strip())));
       select(store, 0);
       use.in(store);
@@ -349,5 +353,50 @@ class SchemaMigrationTest {
         assertThrows(IOException.class, () -> SchemaHistory.read(bytes))
             .getMessage()
             .contains("newer release"));
+  }
+
+  private record Aside(@RenamedFrom("a") long old, @Default long a) {}
+
+  @Dropped("old")
+  private record Tidied(long a) {}
+
+  private record Wider(long z, @Default long a) {}
+
+  private enum Three {
+    BASIC,
+    GOLD,
+    TRIAL
+  }
+
+  private enum Merged {
+    @RenamedFrom("TRIAL")
+    BASIC,
+    GOLD
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anAnnotationOverrulesAFamiliarSchemaExceptInARollback(boolean returns) throws IOException {
+    fill(Serializers.listOf(Serializers.of(Small.class)), 1, key -> List.of(new Small(7)));
+    fill(Serializers.listOf(Serializers.of(Aside.class)), 1, key -> List.of(new Aside(7, 500)));
+    rollback = returns;
+    expect(
+        List.of(new Tidied(returns ? 7 : 500)), Serializers.listOf(Serializers.of(Tidied.class)));
+    assertEquals(!returns, findings.toString().contains("IRREVERSIBLE"), findings::toString);
+  }
+
+  @Test
+  void anAnnotationThatIsLeftOverDoesNotPreventAReturn() throws IOException {
+    fill(Serializers.of(Renamed.class), 1, key -> new Renamed(7));
+    fill(Serializers.of(Wider.class), 1, key -> new Wider(7, 500));
+    expect(new Renamed(7), Serializers.of(Renamed.class));
+  }
+
+  @Test
+  void theConstantThatWasAddedLastCanBeMergedIntoAnother() throws IOException {
+    fill(Serializers.of(Tier.class), 1, key -> Tier.GOLD);
+    fill(Serializers.of(Three.class), 1, key -> Three.TRIAL);
+    expect(Merged.BASIC, Serializers.of(Merged.class));
+    assertEquals("DROPS_DATA state s: merges Merged.TRIAL into BASIC", findings.get(0));
   }
 }

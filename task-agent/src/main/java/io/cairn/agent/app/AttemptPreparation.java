@@ -86,6 +86,7 @@ final class AttemptPreparation {
     SharedCode.Use use = shared.take();
     try {
       JobCode code = use.code();
+      LossCheck.beforeStart(services.jars().store(), deploy);
       Directories.delete(directories.root());
       Files.createDirectories(directories.root());
       if (!deploy.getRestoreStore().isEmpty()) {
@@ -122,7 +123,8 @@ final class AttemptPreparation {
             deploy.getNewCode(),
             Set.copyOf(deploy.getDroppedStatesList()),
             deploy.getTransactionsCommitted(),
-            wholeJob(code.definition().plan().keyGroups())),
+            wholeJob(code.definition().plan().keyGroups()),
+            deploy.getChange().getRollback()),
         FormatLevel.told(deploy.getFormatLevel()),
         badRecordPolicies());
   }

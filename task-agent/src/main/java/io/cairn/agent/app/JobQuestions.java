@@ -69,8 +69,10 @@ final class JobQuestions {
   private PlanAnswer.Builder answer(PlanQuestion question) {
     PlanAnswer.Builder answer = PlanAnswer.newBuilder();
     Map<String, StateOutline> outlines;
+    LossCheck losses;
     try {
       outlines = versions.outlines(question.getCheck());
+      losses = versions.losses(question.getCheck());
     } catch (IOException | RuntimeException e) {
       return answer.setUnreadableState(OneLine.of(e));
     }
@@ -86,7 +88,7 @@ final class JobQuestions {
                 files.classPath(),
                 question.getEntryClass(),
                 given,
-                job -> versions.run(question.getCheck(), job, given, outlines)));
+                job -> versions.run(question.getCheck(), job, given, outlines, losses)));
       }
       JobPlan plan = JobCode.plan(files.classPath(), question.getEntryClass(), arguments);
       return answer.setGraph(GraphJson.of(plan).toString());

@@ -148,18 +148,27 @@ final class VersionCheck {
     return outlines;
   }
 
+  /** Reads the unfinished work in the same checkpoint. */
+  LossCheck losses(JobCheck check) throws IOException {
+    return new LossCheck(host.store(), check.getRoot(), check.getChange());
+  }
+
   private OperatorReader reader(JobCheck check, OperatorSnapshot snapshot) {
     var handles = List.of(SnapshotHandles.fromWire(snapshot.getHandle()));
     var operator = new StoredOperator(snapshot.getOperator(), 1, check.getRoot(), handles);
     return new OperatorReader(host.store(), operator, BlockCopies.none(), Map.of());
   }
 
-  /** Checks all operators, and returns their results in the order of the job's graph. */
+  /**
+   * Checks all operators, and returns their results in the order of the job's graph. Removed
+   * operators follow if they hold unfinished work.
+   */
   List<OperatorCheck> run(
       JobCheck check,
       JobDefinition definition,
       JobArguments arguments,
-      Map<String, StateOutline> outlines)
+      Map<String, StateOutline> outlines,
+      LossCheck losses)
       throws InterruptedException {
     AttemptSpec spec =
         spec(check, definition.withParallelism(check.getParallelismList()), arguments);
@@ -172,7 +181,7 @@ final class VersionCheck {
           () ->
               bare
                   ? checkBare(task, outlines, loader)
-                  : check(task, outlines.get(task.node().id()), loader));
+                  : check(task, outlines.get(task.node().id()), loader, losses));
     }
     List<OperatorCheck> results = new ArrayList<>();
     for (Future<OperatorCheck> one :
@@ -187,6 +196,7 @@ final class VersionCheck {
       }
     }
     threads.purge();
+    results.addAll(losses.ofOthers(results.stream().map(OperatorCheck::getOperator).toList()));
     return results;
   }
 
@@ -202,17 +212,20 @@ final class VersionCheck {
         true,
         Collections.nCopies(definition.plan().tasks(), nowhere),
         0,
-        new InheritedStates(true, Set.copyOf(check.getDroppedStatesList())),
+        new InheritedStates(true, Set.copyOf(check.getDroppedStatesList()))
+            .inRollback(check.getChange().getRollback()),
         check.getFormatLevel(),
         Map.of());
   }
 
-  private OperatorCheck check(TaskIdentity task, @Nullable StateOutline outline, ClassLoader loader)
+  private OperatorCheck check(
+      TaskIdentity task, @Nullable StateOutline outline, ClassLoader loader, LossCheck losses)
       throws Exception {
     Path directory = host.work().resolve("check-" + UUID.randomUUID());
     var settings = new StateSettings(host.resources(), task.plan().keyGroups(), task.keyGroups());
     Thread.currentThread().setContextClassLoader(loader);
-    try (KeyedStateStore store = (outline == null ? EMPTY : outline).open(directory, settings)) {
+    StateOutline stored = outline == null ? EMPTY : losses.outline(task.node().id(), outline);
+    try (KeyedStateStore store = stored.open(directory, settings)) {
       var context = new StoreContext(task, store, host.hadoopSettings(), TaskMetrics.unseen());
       OperatorCheck.Builder result;
       try {
@@ -221,7 +234,8 @@ final class VersionCheck {
         result = failed(task.node().id(), describe(refusal)).toBuilder();
         return result.addAllFindings(toWire(undeclared(context))).build();
       }
-      return result.addAllFindings(toWire(context.findings().all())).build();
+      losses.addTo(result.addAllFindings(toWire(context.findings().all())), task, context, stored);
+      return result.build();
     } finally {
       Thread.currentThread().setContextClassLoader(VersionCheck.class.getClassLoader());
       Directories.delete(directory);
@@ -296,7 +310,7 @@ final class VersionCheck {
     return sent;
   }
 
-  private static OperatorCheck.Finding finding(CheckFinding.Kind kind, String text) {
+  static OperatorCheck.Finding finding(CheckFinding.Kind kind, String text) {
     return OperatorCheck.Finding.newBuilder().setKind(kind.name()).setText(text).build();
   }
 

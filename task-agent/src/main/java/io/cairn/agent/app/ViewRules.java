@@ -6,6 +6,7 @@ import io.cairn.protocol.v1.CheckpointKind;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.RunningCheckpoint;
 import java.time.Duration;
+import java.util.Set;
 
 /**
  * Translates a job view into orders for the job's tasks, such as the order to start a checkpoint. A
@@ -21,7 +22,8 @@ public final class ViewRules {
         Orders.NONE
             .settle(
                 view.getSettledCheckpoint(),
-                view.getRunningList().stream().map(RunningCheckpoint::getCheckpointId).toList())
+                view.getRunningList().stream().map(RunningCheckpoint::getCheckpointId).toList(),
+                Set.copyOf(view.getFinishingList()))
             .complete(view.getCompletedCheckpoint());
     for (RunningCheckpoint running : view.getRunningList()) {
       if (running.getAcksWanted()) {

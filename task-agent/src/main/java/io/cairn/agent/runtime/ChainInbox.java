@@ -16,6 +16,7 @@ import io.cairn.agent.task.exchange.CheckpointView;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -51,6 +52,7 @@ final class ChainInbox implements InputChannel.Listener {
   private final TreeMap<Long, Barrier> triggers = new TreeMap<>();
   private CheckpointView view = CheckpointView.NOTHING;
   private long completed;
+  private Set<String> finishing = Set.of();
   private boolean draining;
 
   /**
@@ -213,6 +215,7 @@ final class ChainInbox implements InputChannel.Listener {
           alignmentTimeouts.keySet().removeIf(view::isOver);
           completed = Math.max(completed, orders.completed());
           draining |= orders.draining();
+          finishing = orders.settled().map(Orders.Settled::finishing).orElse(finishing);
         });
   }
 
@@ -284,7 +287,8 @@ final class ChainInbox implements InputChannel.Listener {
                 List.copyOf(triggers.values()),
                 completed,
                 draining,
-                new TreeMap<>(alignmentTimeouts));
+                new TreeMap<>(alignmentTimeouts),
+                finishing);
         triggers.clear();
       }
     } finally {

@@ -13,6 +13,7 @@ import io.cairn.agent.task.OperatorOutput;
 import io.cairn.agent.task.OperatorTaskCode;
 import io.cairn.agent.task.Receiver;
 import io.cairn.agent.task.RecordCode;
+import io.cairn.agent.task.RestoredRecords;
 import io.cairn.agent.task.SideOutputs;
 import io.cairn.agent.task.SinkTaskCode;
 import io.cairn.agent.task.SourceCode;
@@ -33,11 +34,10 @@ import io.cairn.agent.task.exchange.OutputPort;
 import io.cairn.agent.task.exchange.RecordCopier;
 import io.cairn.api.JobPlan;
 import io.cairn.api.OperatorCode;
-import io.cairn.api.OperatorKind;
 import io.cairn.api.RecordTimestamp;
 import io.cairn.storage.entries.OperatorStateNames;
-import io.cairn.storage.state.IncompatibleStateException;
 import io.cairn.storage.state.KeyedStateStore;
+import io.cairn.storage.state.OperatorStateStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -47,7 +47,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -233,33 +232,40 @@ final class MachineFactory {
   private Backlog backlog(List<KeyedStateStore> stores) throws IOException, TaskException {
     Backlog backlog = new Backlog();
     for (int i = tasks.tasks().size() - 1; i >= 0; i--) {
-      for (InFlightRecords records : InFlightRecords.of(stores.get(i).operatorState())) {
-        add(i, records, backlog);
+      TaskIdentity task = tasks.tasks().get(i);
+      OperatorStateStore state = stores.get(i).operatorState();
+      List<InFlightRecords> batches = InFlightRecords.of(state);
+      RestoredRecords restored =
+          new RestoredRecords(task, state.get(OperatorStateStore.IN_FLIGHT_SHARED) != null);
+      int stage = i;
+      try {
+        restored
+            .loss(batches)
+            .ifPresent(work -> task.spec().inherited().lose(contexts.get(stage), work));
+      } catch (RuntimeException e) { // The job's key function may throw too.
+        throw new TaskException(task.task(), e);
+      }
+      for (InFlightRecords batch : batches) {
+        restored
+            .edgeOf(batch.origin())
+            .ifPresent(edge -> add(stage, batch, edge, restored, backlog));
       }
     }
     return backlog;
   }
 
-  private <T> void add(int stage, InFlightRecords records, Backlog backlog) throws TaskException {
-    TaskIdentity task = tasks.tasks().get(stage);
-    InFlightRecords.Origin origin = records.origin();
-    for (int index = 0; index < plan.edges().size(); index++) {
-      JobPlan.Edge<T> edge = edgeAt(index);
-      if (plan.nodes().get(edge.from()).id().equals(origin.operator())
-          && edge.to() == task.operator()
-          && edge.entry().input() == origin.input()
-          && edge.serializer().schema().equals(origin.schema())) {
-        backlog.add(
-            stage, records, edge.serializer(), receiver(stage, edge), ownedBy(edge, origin, task));
-        return;
-      }
-    }
-    String why =
-        ("the checkpoint holds in-flight records of type '%s' from operator '%s' to '%s', "
-                + "which the job no longer sends; restore a savepoint instead, because"
-                + " savepoints hold no in-flight records")
-            .formatted(origin.schema(), origin.operator(), task.node().id());
-    throw new TaskException(task.task(), new IncompatibleStateException(why));
+  private <T> void add(
+      int stage,
+      InFlightRecords batch,
+      JobPlan.Edge<T> edge,
+      RestoredRecords restored,
+      Backlog backlog) {
+    backlog.add(
+        stage,
+        batch,
+        edge.serializer(),
+        receiver(stage, edge),
+        restored.filter(edge, batch.origin()));
   }
 
   /**
@@ -290,24 +296,6 @@ final class MachineFactory {
     return edge.isBroadcast()
         ? record -> code.recordOfAll(entry.as().apply(record))
         : record -> code.record(entry.as().apply(record));
-  }
-
-  /**
-   * Returns a filter for the restored in-flight records that belong to this task. If the
-   * parallelism has changed, a different instance of the operator may have stored the records.
-   */
-  private <T> Predicate<T> ownedBy(
-      JobPlan.Edge<T> edge, InFlightRecords.Origin origin, TaskIdentity task) {
-    int parallelism = task.node().parallelism();
-    // Records for a sink are assigned by the index of the old task that stored them, even on a
-    // keyed edge. A sink has no keyed state, and an older version of the job may have sent it
-    // records with any key.
-    if (edge.keyBy().isEmpty() || task.node().kind() == OperatorKind.SINK) {
-      boolean all = origin.instance() % parallelism == task.instance();
-      return record -> all;
-    }
-    KeyAddress<T, ?> keys = new KeyAddress<>(edge.keyBy().get(), plan.keyGroups());
-    return record -> keys.isOwner(record, parallelism, task.instance());
   }
 
   private List<ChainMachine.Input<?>> inputs() {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Instructions from the coordinator to all tasks of a running job. Orders are idempotent, so
@@ -37,13 +38,24 @@ public record Orders(
    * Says which checkpoints have ended. All checkpoints up to {@code upTo} have ended. A later
    * checkpoint that the coordinator has started has ended too, unless it is listed in {@code
    * running}.
+   *
+   * @param finishing the operators that finish their open calls if the job takes a cut
    */
-  public record Settled(long upTo, List<Long> running) {}
+  public record Settled(long upTo, List<Long> running, Set<String> finishing) {}
 
   /** Returns a copy that says which checkpoints have ended; see {@link Settled}. */
   public Orders settle(long upTo, List<Long> running) {
+    return settle(upTo, running, Set.of());
+  }
+
+  /** Does the same for a job whose pending upgrade drops the state of some operators. */
+  public Orders settle(long upTo, List<Long> running, Set<String> finishing) {
     return new Orders(
-        Optional.of(new Settled(upTo, running)), triggers, alignmentTimeouts, completed, draining);
+        Optional.of(new Settled(upTo, running, finishing)),
+        triggers,
+        alignmentTimeouts,
+        completed,
+        draining);
   }
 
   /** Returns a copy with one more barrier for the sources to emit. */

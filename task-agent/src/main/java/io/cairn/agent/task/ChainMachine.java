@@ -12,6 +12,7 @@ import io.cairn.agent.task.exchange.InFlightRecords;
 import io.cairn.agent.task.time.ChainWatermark;
 import io.cairn.api.Serializer;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -54,6 +55,11 @@ public final class ChainMachine implements Machine {
    * are processed when the job restarts from that snapshot.
    */
   private boolean halted;
+
+  private Set<String> finishing = Set.of();
+
+  /** The newest checkpoint of which the coordinator has told the chain. */
+  private long announced;
 
   private ChainMachine(
       List<Task> stages,
@@ -199,6 +205,8 @@ public final class ChainMachine implements Machine {
   @Override
   public void obey(Control control, long now) throws TaskException {
     guarded(stages.get(0), () -> head.obey(control, now));
+    finishing = control.finishing();
+    control.triggers().forEach(barrier -> announced = Math.max(announced, barrier.checkpointId()));
     if (control.completed() > 0) {
       for (Task stage : stages) {
         guarded(stage, () -> stage.code().completed(control.completed()));
@@ -313,6 +321,10 @@ public final class ChainMachine implements Machine {
 
   private void cut(Barrier barrier, Alignment alignment, List<InFlightRecords> inFlight)
       throws TaskException {
+    // A barrier may arrive before the coordinator's message that says whether it is that of a cut.
+    if (head.haltsAt(barrier.checkpointId()) || barrier.checkpointId() > announced) {
+      guarded(stages.get(0), () -> stages.get(0).code().finishIfAmong(finishing));
+    }
     boolean holdsRecords = !inFlight.isEmpty() || !backlog.isEmpty();
     if (backlog.isEmpty()) {
       time.pass(outputs.now()); // The final watermark must precede the final barrier.
@@ -329,7 +341,11 @@ public final class ChainMachine implements Machine {
             if (stage.reach(barrier) && place == 0 && backlog.isEmpty()) {
               time.pass(outputs.now()); // An async operator has held the watermark back until now.
             }
-            stage.cut(barrier, place == 0 ? alignment : Alignment.NONE, unread, outputs);
+            // The restored records count too, or the checkpoint would pass for an aligned one.
+            Alignment waited = place == 0 ? alignment : Alignment.NONE;
+            long bytes = unread.stream().mapToLong(batch -> batch.records().length()).sum();
+            stage.cut(
+                barrier, new Alignment(waited.nanos(), waited.bytes(), bytes), unread, outputs);
           });
     }
   }

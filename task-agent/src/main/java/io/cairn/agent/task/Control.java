@@ -3,6 +3,7 @@ package io.cairn.agent.task;
 import io.cairn.agent.task.exchange.Barrier;
 import io.cairn.agent.task.exchange.CheckpointView;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 
 /**
@@ -16,10 +17,23 @@ import java.util.SortedMap;
  * @param draining whether sources must stop emitting records
  * @param alignmentTimeouts the alignment timeouts in nanoseconds, by checkpoint id. A checkpoint
  *     becomes unaligned after its timeout. A checkpoint without an entry stays aligned.
+ * @param finishing the operators that finish their open calls if the job takes a cut
  */
 public record Control(
     CheckpointView view,
     List<Barrier> triggers,
     long completed,
     boolean draining,
-    SortedMap<Long, Long> alignmentTimeouts) {}
+    SortedMap<Long, Long> alignmentTimeouts,
+    Set<String> finishing) {
+
+  /** Creates the instructions for a job without a pending upgrade. */
+  public Control(
+      CheckpointView view,
+      List<Barrier> triggers,
+      long completed,
+      boolean draining,
+      SortedMap<Long, Long> alignmentTimeouts) {
+    this(view, triggers, completed, draining, alignmentTimeouts, Set.of());
+  }
+}

@@ -5,6 +5,7 @@ import io.cairn.api.OperatorKind;
 import io.cairn.api.SinceLevel;
 import io.cairn.storage.state.IncompatibleStateException;
 import io.cairn.storage.state.SchemaRules;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +19,7 @@ public final class Findings {
   private final String operator;
   private final InheritedStates inherited;
   private final Set<CheckFinding> reported = new LinkedHashSet<>();
+  private final List<CheckFinding> losses = new ArrayList<>();
   private boolean opened;
 
   Findings(String operator, InheritedStates inherited) {
@@ -35,11 +37,23 @@ public final class Findings {
     }
   }
 
+  /** Adds a loss of unfinished work to which the user has agreed. */
+  void lose(LostWork work) {
+    losses.add(work.accepted());
+    add(work.accepted());
+  }
+
+  /** Returns those losses. Unlike the other findings, they differ between an operator's tasks. */
+  List<CheckFinding> losses() {
+    return List.copyOf(losses);
+  }
+
   /** Returns the rules by which a task opens its states, which report here. */
   SchemaRules schemaRules(TaskIdentity task) {
     boolean isConnector = task.node().kind() != OperatorKind.TRANSFORM;
     return new SchemaRules(
         task.spec().formatLevel() >= SinceLevel.VALUE_VERSIONS,
+        inherited.rollback(),
         finding -> {
           // Most lists of sources and sinks are those of Cairn's connectors, which users cannot
           // mend.

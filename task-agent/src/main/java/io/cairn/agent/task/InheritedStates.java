@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.regex.Pattern;
 
 /**
  * Decides what happens if a checkpoint contains a state that the new version of a job no longer
@@ -26,9 +27,22 @@ import java.util.SortedSet;
  * @param committed whether the transactions that sinks have prepared are known to be committed
  * @param wholeJob the snapshots of all old tasks, if the job assigns its state itself. Any thread
  *     may use them.
+ * @param rollback whether the code is a previous version. The command has then dropped states by
+ *     itself, which is no consent to a loss of records.
  */
 public record InheritedStates(
-    boolean checked, Set<String> dropped, boolean committed, Optional<StoredJob> wholeJob) {
+    boolean checked,
+    Set<String> dropped,
+    boolean committed,
+    Optional<StoredJob> wholeJob,
+    boolean rollback) {
+
+  /** Follows an operator's id in {@link #dropped} to say that its unfinished work may be lost. */
+  public static final String UNFINISHED = "/cairn.unfinished";
+
+  /** The state in which a sink stages its output. */
+  public static final String OUTBOX = "outbox";
+
   /** The rules that keep all states and refuse nothing. */
   public static final InheritedStates KEPT = new InheritedStates(false, Set.of());
 
@@ -39,12 +53,17 @@ public record InheritedStates(
 
   /** Creates the rules for a job whose tasks see only their own snapshots. */
   public InheritedStates(boolean checked, Set<String> dropped, boolean committed) {
-    this(checked, dropped, committed, Optional.empty());
+    this(checked, dropped, committed, Optional.empty(), false);
   }
 
   /** Returns a copy with the snapshots of all old tasks. */
   public InheritedStates with(StoredJob all) {
-    return new InheritedStates(checked, dropped, committed, Optional.of(all));
+    return new InheritedStates(checked, dropped, committed, Optional.of(all), rollback);
+  }
+
+  /** Returns a copy that says whether the code is a previous version. */
+  public InheritedStates inRollback(boolean returns) {
+    return new InheritedStates(checked, dropped, committed, wholeJob, returns);
   }
 
   /** Copies the set. */
@@ -59,7 +78,8 @@ public record InheritedStates(
    * @return one message for the user about each state that was to be dropped
    */
   public List<String> drop(String operator, KeyedStateStore store) {
-    if (committed) {
+    // The transactions of an outbox only count its blocks, and mean nothing to another sink.
+    if (committed || dropped.contains(operator + "/" + OUTBOX)) {
       store.operatorState().remove(OperatorStateNames.PREPARED);
     }
     List<String> messages = new ArrayList<>();
@@ -80,6 +100,27 @@ public record InheritedStates(
     return messages;
   }
 
+  /** Returns whether the user accepts the loss of an operator's unfinished work. */
+  public boolean mayLose(String operator) {
+    // Other names with a dot are those of components.
+    Pattern states = Pattern.compile(Pattern.quote(operator) + "(/[^.]+|/cairn\\..+)?");
+    return dropped.contains(operator + UNFINISHED)
+        || (!rollback && dropped.stream().anyMatch(states.asMatchPredicate()));
+  }
+
+  /**
+   * Reports that a task gives up restored work.
+   *
+   * @throws IncompatibleStateException if the user has not agreed to that
+   */
+  public void lose(StoreContext context, LostWork work) {
+    if (!mayLose(context.operatorId())) {
+      context.report(work.refused());
+      throw new IncompatibleStateException(work.refusal(context.operatorId() + UNFINISHED));
+    }
+    context.findings().lose(work);
+  }
+
   /** Returns whether the code may drop a part of a state, such as {@code account.tier}. */
   boolean allows(String operator, String part) {
     return !checked || dropped.contains(operator + "/" + part.toLowerCase(Locale.ROOT));
@@ -90,20 +131,28 @@ public record InheritedStates(
    *
    * <p>Keyed states can only be declared in {@code open}, so an undeclared one is always refused.
    * Lists of operator state may be declared later. An undeclared list is therefore refused only if
-   * the code has declared a new list, which suggests a rename.
+   * the code has declared a new list, which suggests a rename, or if it holds open calls.
    *
    * @return one message for the user about each undeclared list that is kept
    * @throws IncompatibleStateException if state would be lost
    */
   public List<String> check(StoreContext context) {
     context.findings().requireConsent();
+    if (checked) {
+      refuse(context, context.undeclaredStates());
+    }
+    DeclaredTimers.check(context, this);
     if (!checked) {
       return List.of();
     }
     String operator = context.operatorId();
-    refuse(context, context.undeclaredStates());
     SortedSet<String> lists = context.undeclaredLists();
-    if (context.hasNewLists()) {
+    List<byte[]> calls = context.store().operatorState().getList(OperatorStateNames.OPEN_CALLS);
+    boolean abandonsCalls =
+        calls != null
+            && !calls.isEmpty()
+            && !context.serializers().containsKey(OperatorStateNames.OPEN_CALLS);
+    if (context.hasNewLists() || abandonsCalls) {
       refuse(context, lists);
     }
     String kept =
@@ -115,15 +164,15 @@ public record InheritedStates(
   /** Does the same as {@link #check}, and also returns what new code has reported. */
   public List<String> checkAtStart(StoreContext context) {
     List<String> messages = new ArrayList<>(check(context));
-    if (checked && context.instance() == 0) {
-      for (CheckFinding finding : context.findings().all()) {
-        messages.add("operator " + context.operatorId() + ": " + finding.text());
-      }
+    Findings found = context.findings();
+    for (CheckFinding finding : checked && context.instance() == 0 ? found.all() : found.losses()) {
+      messages.add("operator " + context.operatorId() + ": " + finding.text());
     }
     return messages;
   }
 
-  private static void refuse(StoreContext context, SortedSet<String> lost) {
+  /** Refuses the code if there are stored states that it does not declare. */
+  static void refuse(StoreContext context, SortedSet<String> lost) {
     if (!lost.isEmpty()) {
       String operator = context.operatorId();
       lost.forEach(

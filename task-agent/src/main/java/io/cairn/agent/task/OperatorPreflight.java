@@ -7,8 +7,12 @@ import io.cairn.api.OperatorCode;
 import io.cairn.api.Preflight;
 import io.cairn.api.Sink;
 import io.cairn.api.WakingOperator;
+import io.cairn.api.files.TransactionalFileSink;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 
 /**
  * Checks the new code of one operator before its job is upgraded. The code processes no record.
@@ -19,6 +23,9 @@ import java.util.concurrent.Callable;
  */
 public final class OperatorPreflight
     implements OperatorCode.Cases<Callable<OperatorPreflight.Passed>> {
+  /** The names of the file sink's lists begin with this. */
+  public static final String FILE_SINK_LISTS = "file-sink-";
+
   private final StoreContext context;
   private final InheritedStates inherited;
 
@@ -63,8 +70,30 @@ public final class OperatorPreflight
             CheckFinding.writesAtOnce(
                 "it writes at once, so its output stays if the new version is rolled back"));
       }
-      return ask(code);
+      Passed passed = ask(code);
+      refuseOtherSinksState(code);
+      return passed;
     };
+  }
+
+  /**
+   * Finds the state of a sink of another kind, which the task would refuse at its start. Most sinks
+   * declare their states only in {@code open}, so this is limited to what is certain.
+   */
+  private void refuseOtherSinksState(Sink<?> code) {
+    SortedSet<String> foreign = new TreeSet<>();
+    Predicate<String> ofFiles = list -> list.startsWith(FILE_SINK_LISTS);
+    if (context.serializers().containsKey(InheritedStates.OUTBOX)) {
+      foreign.addAll(context.undeclaredLists().stream().filter(ofFiles).toList());
+    } else if (code instanceof TransactionalFileSink<?>) {
+      foreign.addAll(context.undeclaredStates());
+      if (context.undeclaredLists().stream().noneMatch(ofFiles)) {
+        foreign.addAll(context.undeclaredLists());
+      }
+    } else if (code.writesAtOnce() && code instanceof Preflight) {
+      foreign.addAll(context.undeclaredStates());
+    }
+    InheritedStates.refuse(context, foreign);
   }
 
   @Override

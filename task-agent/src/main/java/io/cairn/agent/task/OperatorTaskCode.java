@@ -5,6 +5,7 @@ import io.cairn.api.TaskContext;
 import io.cairn.api.WakingOperator;
 import io.cairn.storage.entries.OperatorStateNames;
 import io.cairn.storage.state.OperatorStateStore;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +94,15 @@ public final class OperatorTaskCode<T, R> implements RecordCode<T> {
     if (waking != null) {
       output.begin();
       waking.work(output);
+      output.end();
+    }
+  }
+
+  @Override
+  public void finishIfAmong(Set<String> operators) throws Exception {
+    if (waking != null && operators.contains(context.operatorId())) {
+      output.begin();
+      waking.finish(output);
       output.end();
     }
   }

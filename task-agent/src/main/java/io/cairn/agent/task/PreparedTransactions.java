@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * (4 bytes). Each transaction consists of its checkpoint id (8 bytes), a length (4 bytes), and the
  * bytes that the sink returned. All numbers are big-endian.
  */
-final class PreparedTransactions {
+public final class PreparedTransactions {
   private static final byte VERSION = 1;
 
   private final Queue<Entry> entries = new ArrayDeque<>();
@@ -90,6 +90,11 @@ final class PreparedTransactions {
     PreparedTransactions prepared = new PreparedTransactions();
     prepared.entries.addAll(all);
     return prepared;
+  }
+
+  /** Returns the number of transactions in the stored lists. */
+  public static int count(List<byte[]> lists) throws IOException {
+    return decode(lists, instance -> true).entries.size();
   }
 
   /** Serializes the list, preceded by the number of the instance that owns it (4 bytes). */

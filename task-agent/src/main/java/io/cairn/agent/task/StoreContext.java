@@ -38,6 +38,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -46,6 +47,7 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -250,10 +252,13 @@ public final class StoreContext implements KeyedContext {
     SortedSet<String> undeclared = new TreeSet<>(store.storedStates());
     undeclared.removeAll(declared);
     undeclared.remove(TaskParameters.CHANGED);
-    for (KeyTimers of : new @Nullable KeyTimers[] {timers, eventTimers}) {
-      undeclared.removeIf(name -> of != null && of.isOwn(name));
-    }
+    allTimers().forEach(of -> undeclared.removeIf(of::isOwn));
     return undeclared;
+  }
+
+  /** Returns the timers of those clocks that the code has asked for. */
+  public List<KeyTimers> allTimers() {
+    return Stream.of(timers, eventTimers).filter(Objects::nonNull).toList();
   }
 
   /** Returns the names of the stored operator state lists that the code has not declared. */
@@ -303,7 +308,7 @@ public final class StoreContext implements KeyedContext {
 
   @Override
   public Timers timers() {
-    return openTimers();
+    return openTimers().unnamed();
   }
 
   @Override
@@ -330,7 +335,7 @@ public final class StoreContext implements KeyedContext {
 
   @Override
   public Timers eventTimers() {
-    return openEventTimers();
+    return openEventTimers().unnamed();
   }
 
   private KeyTimers openEventTimers() {

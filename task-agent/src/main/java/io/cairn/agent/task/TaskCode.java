@@ -1,5 +1,6 @@
 package io.cairn.agent.task;
 
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -107,4 +108,9 @@ public interface TaskCode {
 
   /** Closes the user code. This method is called once, even if {@link #open} has failed. */
   void close() throws Exception;
+
+  /**
+   * Finishes the open calls before the cut of an upgrade, if this is one of the given operators.
+   */
+  default void finishIfAmong(Set<String> operators) throws Exception {}
 }

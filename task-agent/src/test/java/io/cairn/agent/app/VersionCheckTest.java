@@ -10,6 +10,7 @@ import io.cairn.api.JobDefinition;
 import io.cairn.api.KeyedContext;
 import io.cairn.api.KeyedOperator;
 import io.cairn.api.Output;
+import io.cairn.api.ParameterStore;
 import io.cairn.api.Preflight;
 import io.cairn.api.Serializers;
 import io.cairn.api.Sink;
@@ -19,8 +20,12 @@ import io.cairn.api.generator.GeneratorSource;
 import io.cairn.protocol.v1.JobCheck;
 import io.cairn.protocol.v1.OperatorCheck;
 import io.cairn.storage.blob.InMemoryBlobStore;
+import io.cairn.storage.entries.OperatorStateNames;
+import io.cairn.storage.entries.ParameterEntry;
+import io.cairn.storage.state.OperatorStateStore;
 import io.cairn.storage.state.StateOutline;
 import io.cairn.storage.state.StateResources;
+import io.cairn.storage.state.TaskStateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -37,6 +43,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What an agent finds out about a new version before the old one is touched. */
 class VersionCheckTest {
@@ -50,6 +58,7 @@ class VersionCheckTest {
   private Duration patience = Duration.ofSeconds(60);
   private String keySchema = "long";
   private String stored = "value<long>";
+  private final SortedMap<String, TaskStateFile.Entry> lists = new TreeMap<>();
 
   private class Unchecked implements Sink<Long> {
     @Override
@@ -123,8 +132,7 @@ class VersionCheckTest {
                 .process("sum", 1, () -> new Declaring(states), Serializers.longs())
                 .sink("out", 1, sink);
     JobArguments none = JobArguments.of(Map.of());
-    var outline =
-        new StateOutline(keySchema, new TreeMap<>(Map.of("total", stored)), new TreeMap<>());
+    var outline = new StateOutline(keySchema, new TreeMap<>(Map.of("total", stored)), lists);
     JobCheck asked =
         JobCheck.newBuilder()
             .setFormatLevel(11)
@@ -135,7 +143,12 @@ class VersionCheckTest {
         new VersionCheck.Surroundings(new InMemoryBlobStore(), resources, Map.of(), directory);
     List<OperatorCheck> results =
         new VersionCheck(host, patience)
-            .run(asked, JobDefinition.of(job, none), none, Map.of("sum", outline));
+            .run(
+                asked,
+                JobDefinition.of(job, none),
+                none,
+                Map.of("sum", outline),
+                new LossCheck(host.store(), "", asked.getChange()));
     return results.stream().map(VersionCheckTest::line).toList();
   }
 
@@ -155,6 +168,24 @@ class VersionCheckTest {
     assertTrue(
         line.matches("RESULT_PASSED.*NOT_CHECKED .*which TTL .* state total .*format level 13"),
         line);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, IRREVERSIBLE", "30, NOTE"})
+  void onlyALongerTtlIsANote(int days, String kind) throws Exception {
+    stored = "spans<int,pair(long,long)>";
+    var old =
+        ParameterStore.Generation.current(
+            0, Map.of("TTL", "3 d", "time domain", "processing time"));
+    var entry = new ParameterEntry(0, 127, 0, 0, 0, new TreeMap<>(Map.of("total", List.of(old))));
+    lists.put(
+        OperatorStateNames.PARAMETERS,
+        new TaskStateFile.Entry(OperatorStateStore.Redistribution.UNION, List.of(entry.bytes())));
+    Ttl ttl = Ttl.of(Duration.ofDays(days)).processingTime();
+
+    String line = check(state -> state.value("total", Long.class, ttl), Unchecked::new).get(1);
+
+    assertTrue(line.matches("RESULT_PASSED[^|]*. " + kind + " the TTL .* from 3 d to .*"), line);
   }
 
   @Test

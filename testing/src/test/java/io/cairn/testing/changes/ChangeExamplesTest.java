@@ -172,6 +172,20 @@ class ChangeExamplesTest {
   }
 
   @Test
+  void anOldSessionMergesWithANewOneThatItReaches() throws Exception {
+    assertEquals(
+        List.of("600..632: 4", "640..651: 1"),
+        after(
+            saved(counts(session(ofMinutes(10))), 600L),
+            counts(session(ofMinutes(11))),
+            600,
+            612L,
+            640L,
+            608L,
+            622L));
+  }
+
+  @Test
   void aRecordWithAWrongDateDoesNotPostponeTheChange() throws Exception {
     assertEquals(
         List.of("600..660: 2", "660..670: 1", "600000..600060: 1"),

@@ -191,12 +191,25 @@ final class PlainWindows {
       return;
     }
     long start = touched.stream().map(Open::start).reduce(own[0], Math::min);
-    Open session = new Open(start, end, new ArrayList<>(List.of(event)));
+    List<Event> events = new ArrayList<>(List.of(event));
+    List<Definition> later = definitions.subList(index + 1, definitions.size());
+    boolean merges = later.stream().allMatch(Definition::isSessions);
+    for (Definition other : merges ? later : List.<Definition>of()) {
+      for (Open next : List.copyOf(other.windows.values())) {
+        if (next.start() < end) {
+          end = Math.max(end, next.end());
+          events.addAll(other.windows.remove(next.end()).events());
+          other.latest = other.windows.isEmpty() ? Long.MIN_VALUE : other.latest;
+        }
+      }
+    }
+    Open session = new Open(start, end, events);
     touched.forEach(old -> session.events().addAll(one.windows.remove(old.end()).events()));
     one.windows.put(end, session);
     taken.add(session);
-    List<Definition> later = definitions.subList(index + 1, definitions.size());
-    if (now < one.unopened && later.stream().allMatch(other -> other.latest == Long.MIN_VALUE)) {
+    if (merges
+        || (now < one.unopened
+            && later.stream().allMatch(other -> other.latest == Long.MIN_VALUE))) {
       for (Definition ended : definitions.subList(index, definitions.size() - 1)) {
         ended.unopened = Math.max(ended.unopened, end);
         ended.lastEnd = Math.max(ended.lastEnd, end);

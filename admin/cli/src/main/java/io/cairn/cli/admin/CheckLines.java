@@ -11,13 +11,22 @@ final class CheckLines {
   /** The label of each result and of each kind of finding. Any other is printed as it is. */
   private static final Map<String, String> LABELS =
       Map.of(
-          "PASSED", "checked",
-          "SKIPPED", "not checked",
-          "NOTE", "note",
-          "NOT_CHECKED", "not checked",
-          "DROPS_DATA", "drops data",
-          "IRREVERSIBLE", "one-way",
-          "WRITES_AT_ONCE", "not held");
+          "PASSED",
+          "checked",
+          "SKIPPED",
+          "not checked",
+          "NOTE",
+          "note",
+          "NOT_CHECKED",
+          "not checked",
+          "DROPS_DATA",
+          "drops data",
+          "IRREVERSIBLE",
+          "one-way",
+          "NEEDS_CUT",
+          "needs cut",
+          "WRITES_AT_ONCE",
+          "not held");
 
   private CheckLines() {}
 
@@ -27,7 +36,8 @@ final class CheckLines {
     for (OperatorCheck operator : check.operators()) {
       lines.add(line(operator.result(), operator.operator(), operator.detail()));
       for (OperatorCheck.Finding finding : operator.findings()) {
-        if (!finding.kind().equals("UNDECLARED")) { // The operator's own line names the state.
+        // The operator's own line names the reasons for a refusal.
+        if (!List.of("UNDECLARED", "UNFINISHED").contains(finding.kind())) {
           lines.add(line(finding.kind(), operator.operator(), finding.text()));
         }
       }

@@ -23,6 +23,7 @@ import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.JobLookup;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
+import io.cairn.coordinator.leader.CodeChange;
 import io.cairn.coordinator.leader.JobCheck;
 import io.cairn.coordinator.leader.JobPlans;
 import io.cairn.coordinator.replication.ReplicatedState;
@@ -103,7 +104,11 @@ public final class CheckCommands {
                     spec,
                     () ->
                         JobCheck.of(
-                            replica.state(), running.id(), spec.graph(), request.dropped())));
+                            replica.state(),
+                            running.id(),
+                            spec.graph(),
+                            request.dropped(),
+                            restore != null && restore.returnsTo() > 0)));
   }
 
   /** Checks a previous version against the state of its cut, as {@link #check} does a new one. */
@@ -121,7 +126,8 @@ public final class CheckCommands {
           PreviousVersion old = job.versions().history().version(version);
           List<String> lacking = old == null ? List.of() : List.copyOf(old.lacking());
           JobSpec spec = old == null ? back.spec() : old.spec();
-          return ask(step, spec, () -> JobCheck.of(step.next(), back.id(), spec.graph(), lacking));
+          return ask(
+              step, spec, () -> JobCheck.of(step.next(), back.id(), spec.graph(), lacking, false));
         });
   }
 
@@ -138,7 +144,16 @@ public final class CheckCommands {
     JobId id = new JobId(step.next().lastJob());
     JobSpec spec = wanted.spec();
     List<String> warnings = wanted.warnings(state, step.next().existing(id));
-    return askAgent(spec, () -> JobCheck.of(step.next(), id, spec.graph(), List.of()), TRIES)
+    return askAgent(
+            spec,
+            () ->
+                JobCheck.of(
+                    step.next(),
+                    id,
+                    spec.graph(),
+                    List.of(),
+                    CodeChange.isRollback(step.next().existing(id))),
+            TRIES)
         .thenApply(answer -> reply(answer, warnings));
   }
 

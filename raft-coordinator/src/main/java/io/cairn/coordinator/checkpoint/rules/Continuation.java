@@ -68,6 +68,13 @@ public final class Continuation {
           + " after which every record is late; --older accepts that. --fresh starts without"
           + " state, and repeats all output";
     }
+    ForeignCheckpoint imported = history.pendingImport();
+    if (imported != null && !older) {
+      return ("the last job of this name began from an import and completed no checkpoint; continue"
+              + " with 'cairn job restore %s/%s'. --older undoes the import, so erased keys"
+              + " return")
+          .formatted(imported.store().replaceFirst("/+$", ""), imported.directory());
+    }
     if (!history.matching().isEmpty() || (older && history.newestOlder() != null)) {
       return null;
     }
@@ -114,7 +121,10 @@ public final class Continuation {
     }
     int order = from.checkpoint().compareTo(output.checkpoint());
     if (order >= 0 && output.isOf(from.clusterId(), from.job())) {
-      return null;
+      return history.pendingImport() == null || history.isImport(from)
+          ? null
+          : "the last job of this name began from an import, so restoring its original undoes the"
+              + " import, and erased keys return";
     }
     return ("this name has committed output up to checkpoint %s of %s,"
             + " so restoring checkpoint %s of %s %s")

@@ -11,8 +11,10 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobVersions;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.state.SavepointInfo;
+import io.cairn.coordinator.checkpoint.state.SavepointName;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -156,6 +158,35 @@ public record NameHistory(
   public boolean dependsOn(JobId job, CheckpointId savepoint) {
     List<Stored> matching = matching();
     return output != null && matching.size() == 1 && matching.get(0).is(job, savepoint);
+  }
+
+  /**
+   * Returns the imported savepoint from which the last job has started, unless that job has state
+   * of its own. An import has the ids of its original, so the original seems to match too.
+   */
+  @Nullable ForeignCheckpoint pendingImport() {
+    ForeignCheckpoint from = last == null ? null : last.savepoints().foreign();
+    return last != null
+            && from != null
+            && state.hasLevel(RuleLevel.SAFE_CHANGES)
+            && last.newestCompleted().isNone()
+            && isImport(from)
+            && matching().stream().noneMatch(stored -> stored.job().id().equals(last.id()))
+        ? from
+        : null;
+  }
+
+  /**
+   * Returns whether a savepoint has the ids of a checkpoint of this cluster, but another directory.
+   */
+  boolean isImport(ForeignCheckpoint from) {
+    JobState writer = from.clusterId().equals(state.clusterId()) ? state.job(from.job()) : null;
+    CheckpointState original = writer == null ? null : writer.checkpoint(from.checkpoint());
+    SavepointInfo info = original == null ? null : original.savepoint();
+    return original != null
+        && from.directory().contains("savepoints/")
+        && (info == null
+            || !from.directory().endsWith(SavepointName.directory(info.name(), original.id())));
   }
 
   /** Returns the job whose checkpoint matches the committed output, if this cluster knows it. */

@@ -69,20 +69,28 @@ public record InFlightRecords(Origin origin, ChannelBuffer records) {
   public static <T> List<T> records(OperatorStateStore state, Serializer<T> serializer)
       throws IOException {
     List<T> records = new ArrayList<>();
-    ElementReader reader = new ElementReader();
     for (InFlightRecords each : of(state)) {
-      reader.start(each.records());
-      while (reader.hasNext()) {
-        reader.nextRecord();
-        records.add(serializer.read(reader.input()));
-        reader.endRecord();
-      }
+      records.addAll(each.read(serializer));
     }
     return records;
   }
 
+  /** Deserializes the records of this batch. */
+  public <T> List<T> read(Serializer<T> serializer) throws IOException {
+    List<T> all = new ArrayList<>();
+    ElementReader reader = new ElementReader();
+    reader.start(records);
+    while (reader.hasNext()) {
+      reader.nextRecord();
+      all.add(serializer.read(reader.input()));
+      reader.endRecord();
+    }
+    return all;
+  }
+
   /** Replaces the in-flight records in a task's operator state with the given batches. */
   public static void keep(List<InFlightRecords> all, OperatorStateStore state) throws IOException {
+    state.remove(OperatorStateStore.IN_FLIGHT_SHARED);
     if (all.isEmpty()) {
       state.remove(OperatorStateNames.IN_FLIGHT);
       return;
@@ -94,7 +102,8 @@ public record InFlightRecords(Origin origin, ChannelBuffer records) {
     state.putList(OperatorStateNames.IN_FLIGHT, OperatorStateStore.Redistribution.UNION, encoded);
   }
 
-  static InFlightRecords decode(byte[] bytes) throws IOException {
+  /** Reads one element of the stored list. */
+  public static InFlightRecords decode(byte[] bytes) throws IOException {
     ByteArrayInputStream all = new ByteArrayInputStream(bytes);
     DataInputStream in = new DataInputStream(all);
     byte version = in.readByte();

@@ -7,7 +7,12 @@ import io.cairn.api.Timer;
 import io.cairn.api.Timers;
 import io.cairn.storage.state.KeyedStateStore;
 import io.cairn.storage.state.TimedRows;
+import java.util.Collections;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +41,7 @@ public final class KeyTimers implements Timers {
    * The suffix for the name of the state that {@link NamedTimers} uses. It is appended to the name
    * of the state that holds the rows.
    */
-  private static final String NAMED = ".named";
+  public static final String NAMED = ".named";
 
   private static final String NO_NAME = "";
 
@@ -47,6 +52,7 @@ public final class KeyTimers implements Timers {
   /** The map state that older agents read, or null if no such agent can need it. */
   private final @Nullable MapState<Long, Integer> older;
 
+  private final Set<String> declared = new TreeSet<>();
   private @Nullable NamedTimers named;
   private long nowMillis;
 
@@ -119,6 +125,43 @@ public final class KeyTimers implements Timers {
     nowMillis = millis;
   }
 
+  /** Returns the timers that have no name. */
+  public Timers unnamed() {
+    declared.add(NO_NAME);
+    return this;
+  }
+
+  /** Returns the name of the state that holds the rows. */
+  public String state() {
+    return state;
+  }
+
+  /**
+   * Returns the names that the code has asked for. The empty one stands for the timers without a
+   * name.
+   */
+  public Set<String> declared() {
+    return Collections.unmodifiableSet(declared);
+  }
+
+  /**
+   * Cancels the timers with some names for all keys, and returns the names of those that were set.
+   */
+  public SortedSet<String> cancelAll(Predicate<String> names) {
+    SortedSet<String> cancelled = new TreeSet<>();
+    rows.forEach(
+        (name, atMillis) -> {
+          if (names.test(name) && name.equals(NO_NAME)) {
+            cancel(atMillis);
+            cancelled.add(name);
+          } else if (names.test(name) && named().atMillis(name).isPresent()) {
+            named().clear(name);
+            cancelled.add(name);
+          }
+        });
+    return cancelled;
+  }
+
   /** Returns the timer with this name. Its methods apply to the current key. */
   public Timer named(String name) {
     if (older != null) {
@@ -127,6 +170,7 @@ public final class KeyTimers implements Timers {
                   + " and agents to this release")
               .formatted(name, SinceLevel.TIMED_ROWS));
     }
+    declared.add(name);
     NamedTimers all = named();
     return new Timer() {
       @Override
