@@ -105,5 +105,8 @@ public final class SinceLevel {
   /** A keyed task stores the names of the timers that its code has declared. */
   public static final int TIMER_NAMES = 14;
 
+  /** The snapshot of a bare operator may hold in-flight records. */
+  public static final int BARE_IN_FLIGHT = 14;
+
   private SinceLevel() {}
 }

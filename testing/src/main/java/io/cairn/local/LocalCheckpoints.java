@@ -34,6 +34,9 @@ final class LocalCheckpoints implements TaskListener {
   private final Set<Integer> atEnd = new HashSet<>();
   private final Set<Integer> taken = new HashSet<>();
   private final Map<Integer, Long> committed = new HashMap<>();
+  private Optional<Duration> alignmentTimeout = Optional.empty();
+  private long inFlightBytes;
+  private long completeInFlightBytes;
   private long last;
   private long complete;
   private boolean declined;
@@ -63,6 +66,16 @@ final class LocalCheckpoints implements TaskListener {
     this.everyMillis = everyMillis;
     this.last = last;
     this.complete = restored;
+  }
+
+  /** Lets the checkpoints after which the job continues become unaligned. */
+  void unalignAfter(Duration timeout) {
+    alignmentTimeout = Optional.of(timeout);
+  }
+
+  /** Returns the size of the in-flight records in the checkpoint that was completed last. */
+  synchronized long inFlightBytes() {
+    return completeInFlightBytes;
   }
 
   void uploadWith(LocalAttempt.Uploads given) {
@@ -159,11 +172,16 @@ final class LocalCheckpoints implements TaskListener {
       id = ++last;
       triggeredNanos = System.nanoTime();
       taken.clear();
+      inFlightBytes = 0;
       declined = false;
     }
     Barrier barrier =
         new Barrier(id, kind == BarrierKind.END_OF_INPUT, kind == BarrierKind.SUSPEND, savepoint);
-    tasks.tell(Orders.NONE.settle(id - 1, List.of(id)).trigger(barrier));
+    Orders orders = Orders.NONE.settle(id - 1, List.of(id)).trigger(barrier);
+    if (alignmentTimeout.isPresent() && kind == BarrierKind.CONTINUE && !savepoint) {
+      orders = orders.unalignAfter(id, alignmentTimeout.get());
+    }
+    tasks.tell(orders);
     await(() -> declined || taken.size() == graph.tasks(), Long.MAX_VALUE);
     synchronized (this) {
       if (!declined) {
@@ -186,6 +204,7 @@ final class LocalCheckpoints implements TaskListener {
     synchronized (this) {
       before = complete;
       complete = checkpointId;
+      completeInFlightBytes = inFlightBytes;
     }
     directories.forget(before);
   }
@@ -265,6 +284,7 @@ final class LocalCheckpoints implements TaskListener {
   private synchronized void taken(int task, TaskSnapshot snapshot) {
     if (snapshot.checkpointId() == last) {
       taken.add(task);
+      inFlightBytes += snapshot.inFlightBytes();
       notifyAll();
     }
   }

@@ -25,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,7 @@ public final class RestartingJob implements AutoCloseable {
   private final CompletableFuture<Void> end = new CompletableFuture<>();
   private final List<LocalJobException> failures = new CopyOnWriteArrayList<>();
   private final Runnable releaseClasses;
+  private final AtomicInteger unalignedRestores = new AtomicInteger();
   private volatile @Nullable LocalAttempt current;
   private volatile Optional<byte[]> result = Optional.empty();
 
@@ -77,6 +79,7 @@ public final class RestartingJob implements AutoCloseable {
     private Duration checkpointEvery = Duration.ofDays(1);
     private Duration timeLimit = Duration.ofMinutes(5);
     private int maxRestarts;
+    private Optional<Duration> alignmentTimeout = Optional.empty();
     private Duration restartDelay = Duration.ZERO;
     private Optional<LocalSavepoint> savepoint = Optional.empty();
 
@@ -88,6 +91,12 @@ public final class RestartingJob implements AutoCloseable {
     /** Takes periodic checkpoints. By default, there are only those that the test requests. */
     public Builder checkpointEvery(Duration pause) {
       checkpointEvery = pause;
+      return this;
+    }
+
+    /** Lets checkpoints become unaligned after this time. By default, they stay aligned. */
+    public Builder unalignAfter(Duration timeout) {
+      alignmentTimeout = Optional.of(timeout);
       return this;
     }
 
@@ -180,6 +189,29 @@ public final class RestartingJob implements AutoCloseable {
   /** Completes a checkpoint, and kills all tasks before they learn of its completion. */
   public void killBeforeCommit() throws LocalJobException, InterruptedException {
     request(attempt -> restartAt(attempt, BarrierKind.CONTINUE));
+  }
+
+  /** Works like {@link #killBeforeCommit}, and restarts the tasks with another parallelism. */
+  public void killAndRescale(int tasks) throws LocalJobException, InterruptedException {
+    request(
+        attempt -> {
+          long id = restartAt(attempt, BarrierKind.CONTINUE);
+          parallelism = node -> node.traits().keepsParallelism() ? node.parallelism() : tasks;
+          return id;
+        });
+  }
+
+  /**
+   * Completes a checkpoint, and copies it into a new directory so that another job can continue.
+   */
+  public LocalSavepoint retainedCheckpoint(Path target)
+      throws LocalJobException, InterruptedException {
+    return request(attempt -> attempt.copy(complete(attempt, BarrierKind.CONTINUE), target));
+  }
+
+  /** Returns how many attempts have left a checkpoint with in-flight records to the next one. */
+  public int unalignedRestores() {
+    return unalignedRestores.get();
   }
 
   /** Gives this parallelism to each operator that is not excluded from rescales. */
@@ -369,6 +401,7 @@ public final class RestartingJob implements AutoCloseable {
             start);
     try (attempt) {
       current = attempt;
+      settings.alignmentTimeout.ifPresent(attempt.checkpoints()::unalignAfter);
       if (draining || stopsAt > 0) {
         attempt.drain();
       }
@@ -383,6 +416,7 @@ public final class RestartingJob implements AutoCloseable {
     } finally {
       current = null;
       start = attempt.next();
+      unalignedRestores.addAndGet(attempt.checkpoints().inFlightBytes() > 0 ? 1 : 0);
       result = attempt.checkpoints().result();
     }
   }

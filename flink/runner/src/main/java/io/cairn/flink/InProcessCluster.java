@@ -82,6 +82,9 @@ public final class InProcessCluster implements Cluster, Closeable {
             .checkpointEvery(interval == 0 ? FOR_EVER : Duration.ofMillis(pause))
             .maxRestarts(Math.toIntExact(policy.getOrDefault("maxRestarts", 0L)))
             .restartDelay(Duration.ofMillis(policy.getOrDefault("restartDelayMillis", 0L)));
+    if (plan.isUnaligned()) {
+      builder.unalignAfter(Duration.ofMillis(policy.getOrDefault("alignmentTimeoutMillis", 0L)));
+    }
     if (!savepoint.isEmpty()) {
       LocalSavepoint saved = savepoints.get(savepoint);
       if (saved == null) {

@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
  * without input edges is a source: checkpoints begin there.
  *
  * <p>The edges of an operator are numbered from 0 in the order of their definition. Input edges and
- * output edges are numbered separately. Barriers are always aligned, so a barrier never overtakes a
- * message.
+ * output edges are numbered separately. A barrier overtakes no message, unless {@link #inFlight}
+ * allows that.
  */
 @Internal
 public interface BareOperator {
@@ -224,6 +224,11 @@ public interface BareOperator {
 
   /** Describes the exception with which the task fails. It is called before {@link #close}. */
   default Optional<BareFailure> explain(Throwable thrown) {
+    return Optional.empty();
+  }
+
+  /** Returns how the operator takes part in unaligned checkpoints. It is asked once, when open. */
+  default Optional<BareInFlight> inFlight() {
     return Optional.empty();
   }
 

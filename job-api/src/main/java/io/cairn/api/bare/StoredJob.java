@@ -43,5 +43,10 @@ public interface StoredJob {
 
     /** Returns the keyed state. */
     RowStore rows();
+
+    /** Returns whether the snapshot holds the in-flight records of an unaligned checkpoint. */
+    default boolean hasInFlightRecords() {
+      return false;
+    }
   }
 }

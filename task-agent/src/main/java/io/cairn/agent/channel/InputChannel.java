@@ -107,15 +107,27 @@ public final class InputChannel {
    * to wake the sender. The sender then emits nothing new until a credit is returned as usual.
    */
   public void hurry() {
+    hurry(0);
+  }
+
+  /** Grants extra credit if the sender has at most this many credits left. */
+  private void hurry(int unused) {
     CreditReturn to;
     synchronized (this) {
-      if (closed || credits == null || outstanding < ChannelLimits.BUFFERS_PER_CHANNEL + extra) {
+      if (closed
+          || credits == null
+          || outstanding + unused < ChannelLimits.BUFFERS_PER_CHANNEL + extra) {
         return;
       }
       extra += EXTRA;
       to = credits;
     }
     to.grant(EXTRA);
+  }
+
+  /** Works like {@link #hurry()}, and also helps a sender whose credit is too little to wake it. */
+  public void wakeSender() {
+    hurry(EXTRA - 1);
   }
 
   /**

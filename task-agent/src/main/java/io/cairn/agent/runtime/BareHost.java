@@ -73,4 +73,14 @@ record BareHost(
   public void deleteScratchDirectory() throws IOException {
     Directories.delete(services.directories().spool(task));
   }
+
+  @Override
+  public void watchInput(boolean watches) {
+    inbox.watchInput(watches);
+  }
+
+  @Override
+  public boolean hasOrders() {
+    return inbox.hasOrders();
+  }
 }

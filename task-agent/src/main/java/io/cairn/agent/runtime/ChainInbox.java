@@ -63,6 +63,9 @@ final class ChainInbox implements InputChannel.Listener {
 
   private int connected;
 
+  /** Whether each buffer wakes the chain, even if its output is blocked. */
+  private boolean watchesInput;
+
   /** What the chain's thread is waiting for, or null if it is not waiting. */
   private @Nullable Wait wait;
 
@@ -157,6 +160,7 @@ final class ChainInbox implements InputChannel.Listener {
     boolean barrier = ChainMachine.isBarrier(buffer);
     lock.lock();
     try {
+      woken |= watchesInput;
       woken |= lane == ChannelKey.Lane.FEEDBACK; // Even a blocked task reads feedback.
       arrivals.add(new Arrival(channel.port(), buffer));
       barriers += barrier ? 1 : 0;
@@ -201,6 +205,21 @@ final class ChainInbox implements InputChannel.Listener {
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Lets each buffer wake a blocked chain, or ends that. The wait still counts as backpressure. */
+  void watchInput(boolean watches) {
+    lock.lock();
+    try {
+      watchesInput = watches;
+      woken |= watches && !arrivals.isEmpty();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  boolean hasOrders() {
+    return hasOrders;
   }
 
   void tell(Orders orders) {

@@ -76,6 +76,11 @@ public record CopiedSnapshots(
     }
 
     @Override
+    public boolean hasInFlightRecords() {
+      return store.operatorState().names().contains(OperatorStateNames.IN_FLIGHT);
+    }
+
+    @Override
     public void close() throws IOException {
       store.close();
       Directories.delete(directory);

@@ -3,6 +3,7 @@ package io.cairn.agent.task;
 import io.cairn.agent.channel.ChannelBuffer;
 import io.cairn.agent.task.exchange.AligningTask;
 import io.cairn.agent.task.exchange.Alignment;
+import io.cairn.agent.task.exchange.AlignmentTimeouts;
 import io.cairn.agent.task.exchange.Barrier;
 import io.cairn.agent.task.exchange.BarrierAligner;
 import io.cairn.agent.task.exchange.ChainOutputs;
@@ -14,8 +15,6 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -46,11 +45,7 @@ final class InputHead implements Head {
   /** A second reader, which searches the queued buffers for barriers without consuming them. */
   private final ElementReader lookahead = new ElementReader();
 
-  /** The alignment timeouts in nanoseconds, by checkpoint id. */
-  private SortedMap<Long, Long> alignmentTimeouts = new TreeMap<>();
-
-  /** The time at which each checkpoint's alignment timeout started, by checkpoint id. */
-  private final TreeMap<Long, Long> timeoutStarts = new TreeMap<>();
+  private final AlignmentTimeouts alignmentTimeouts = new AlignmentTimeouts();
 
   private boolean unaligned;
 
@@ -339,10 +334,7 @@ final class InputHead implements Head {
   }
 
   private long alignmentTimeoutInNanos(long checkpointId, long atNanos) {
-    Long after = alignmentTimeouts.get(checkpointId);
-    return after == null
-        ? ChainMachine.LONGEST_REST_NANOS
-        : Math.max(0, timeoutStarts.getOrDefault(checkpointId, atNanos) + after - atNanos);
+    return alignmentTimeouts.remainingNanos(checkpointId, atNanos, ChainMachine.LONGEST_REST_NANOS);
   }
 
   @Override
@@ -360,9 +352,7 @@ final class InputHead implements Head {
     for (Barrier barrier : control.triggers()) {
       haltsAt = barrier.halts() ? barrier.checkpointId() : haltsAt;
     }
-    alignmentTimeouts = control.alignmentTimeouts();
-    timeoutStarts.keySet().retainAll(alignmentTimeouts.keySet());
-    alignmentTimeouts.keySet().forEach(id -> timeoutStarts.putIfAbsent(id, atNanos));
+    alignmentTimeouts.update(control.alignmentTimeouts(), atNanos);
     long before = aligner.aligning();
     aligner.view(control.view());
     if (aligner.aligning() != before) {

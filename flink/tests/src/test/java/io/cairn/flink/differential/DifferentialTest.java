@@ -1,6 +1,7 @@
 package io.cairn.flink.differential;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.apache.flink.runtime.minicluster.MiniCluster;
 import org.apache.flink.util.FileUtils;
@@ -38,6 +40,8 @@ final class DifferentialTest {
   @TempDir private Path directory;
 
   private final List<Throwable> failures = new CopyOnWriteArrayList<>();
+  private final AtomicInteger compared = new AtomicInteger();
+  private final AtomicInteger unalignedRestores = new AtomicInteger();
 
   @Test
   @Timeout(value = 90, unit = TimeUnit.MINUTES)
@@ -58,6 +62,11 @@ final class DifferentialTest {
     }
     failures.forEach(Throwable::printStackTrace);
     assertEquals(List.of(), failures);
+    System.out.println(
+        compared + " seeds, " + unalignedRestores + " restores of in-flight records");
+    assertTrue(
+        compared.get() < 20 || unalignedRestores.get() > 0,
+        "no seed has restored in-flight records");
   }
 
   private void compare(MiniCluster flink, RandomProgram program) {
@@ -65,7 +74,10 @@ final class DifferentialTest {
     try {
       if (failures.size() < MAX_FAILURES) {
         Engine.Outcome expected = OnMiniCluster.outcome(flink, program, own);
-        new InProcess(program, own.resolve("cairn")).requireSameAs(expected);
+        InProcess cairn = new InProcess(program, own.resolve("cairn"));
+        cairn.requireSameAs(expected);
+        unalignedRestores.addAndGet(cairn.unalignedRestores());
+        compared.incrementAndGet();
         FileUtils.deleteDirectory(own.toFile());
       }
     } catch (Exception | AssertionError e) {

@@ -14,6 +14,7 @@ final class InProcess extends Engine {
   private Optional<LocalSavepoint> from = Optional.empty();
   private int savepoints;
   private int kills;
+  private int unalignedRestores;
 
   InProcess(RandomProgram program, Path directory) throws IOException {
     super(program, directory);
@@ -26,6 +27,9 @@ final class InProcess extends Engine {
             .checkpointEvery(Duration.ofMillis(program.intervalMillis()))
             .maxRestarts(program.failsAt() > 0 ? 1 : 0)
             .timeLimit(BOUND);
+    if (program.alignmentMillis() >= 0) {
+      builder.unalignAfter(Duration.ofMillis(program.alignmentMillis()));
+    }
     job = from.map(builder::from).orElse(builder).start();
   }
 
@@ -37,6 +41,7 @@ final class InProcess extends Engine {
   void stopWithSavepoint() throws Exception {
     from = Optional.of(job.stopWithSavepoint(nextSavepoint()));
     job.close();
+    unalignedRestores += job.unalignedRestores();
   }
 
   @Override
@@ -46,7 +51,12 @@ final class InProcess extends Engine {
 
   @Override
   void rescale(int parallelism) throws Exception {
-    job.rescale(parallelism);
+    // The cut of a rescale is aligned, so only a kill gives in-flight records to other subtasks.
+    if (program.alignmentMillis() == 0) {
+      job.killAndRescale(parallelism);
+    } else {
+      job.rescale(parallelism);
+    }
   }
 
   @Override
@@ -68,6 +78,12 @@ final class InProcess extends Engine {
   public void close() throws IOException {
     if (job != null) {
       job.close();
+      unalignedRestores += job.unalignedRestores();
     }
+  }
+
+  /** Returns how often the job has restored in-flight records. */
+  int unalignedRestores() {
+    return unalignedRestores;
   }
 }

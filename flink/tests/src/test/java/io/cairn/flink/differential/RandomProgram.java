@@ -4,6 +4,7 @@ import io.cairn.api.JobArguments;
 import io.cairn.flink.FlinkProgram;
 import io.cairn.flink.exact.Lines;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -29,6 +30,7 @@ import org.apache.flink.streaming.api.functions.sink.v2.DiscardingSink;
  * @param connected whether two sources meet in an operator with two inputs, and not in a union
  * @param stages the stages after the sources have met
  * @param failsAt after how many records an operator throws once, or 0 if none does
+ * @param alignmentMillis after which time a checkpoint becomes unaligned, or -1 if none does
  */
 @SuppressWarnings({"deprecation", "serial"}) // jobs still use SourceFunction and OutputFormat
 record RandomProgram(
@@ -40,7 +42,8 @@ record RandomProgram(
     boolean connected,
     List<Stage> stages,
     int failsAt,
-    List<Step> steps) {
+    List<Step> steps,
+    int alignmentMillis) {
   /** The file that gets a line for about every tenth record that reaches the sink. */
   static final String PROGRESS = "progress";
 
@@ -89,7 +92,8 @@ record RandomProgram(
         random.nextBoolean(),
         stages(random.nextInt(1, 4), random),
         replays && random.nextBoolean() ? random.nextInt(1, records / 4) : 0,
-        steps);
+        steps,
+        seed % 2 == 0 ? pick(new Integer[] {0, 0, 0, 20}, random) : -1);
   }
 
   private static <T> T pick(T[] all, SplittableRandom random) {
@@ -129,6 +133,10 @@ record RandomProgram(
                 "20",
                 "restart-strategy.fixed-delay.delay",
                 "10 ms")));
+    if (alignmentMillis >= 0) {
+      env.getCheckpointConfig().enableUnalignedCheckpoints();
+      env.getCheckpointConfig().setAlignedCheckpointTimeout(Duration.ofMillis(alignmentMillis));
+    }
     env.addSource(new SourceFunctions.Waiting(evidence))
         .uid("waiting")
         .sinkTo(new DiscardingSink<>())
@@ -143,11 +151,20 @@ record RandomProgram(
     if (branches.size() == 2) {
       met = connected ? Stage.counted(met, branches.get(1)).uid("met") : met.union(branches.get(1));
     }
-    DataStream<Long> results =
-        add(stages, met, "stage", evidence).map(new Witness(evidence, failsAt)).uid("witness");
+    DataStream<Long> staged = add(stages, met, "stage", evidence);
+    if (alignmentMillis >= 0) {
+      // Records queue before a slow last operator, so that barriers have some to overtake.
+      staged = staged.keyBy(number -> number, Types.LONG).map(RandomProgram::slowly).uid("slow");
+    }
+    DataStream<Long> results = staged.map(new Witness(evidence, failsAt)).uid("witness");
     results.writeUsingOutputFormat(new Staged(evidence)).uid("staged");
     Lines.write(
         results, JobArguments.of(Map.of(Lines.OUTPUT, evidence.file(OUTPUT).toUri().toString())));
+  }
+
+  private static Long slowly(Long number) throws InterruptedException {
+    Thread.sleep(5);
+    return number;
   }
 
   private DataStream<Long> read(

@@ -78,4 +78,9 @@ final class BareEdges {
   int senders(int inputEdge) {
     return plan.nodes().get(plan.edges().get(inputs.get(inputEdge)).from()).parallelism();
   }
+
+  /** Returns the id of the operator that sends on an input edge. */
+  String senderId(int inputEdge) {
+    return plan.nodes().get(plan.edges().get(inputs.get(inputEdge)).from()).id();
+  }
 }

@@ -3,13 +3,15 @@ package io.cairn.agent.task.bare;
 import io.cairn.agent.channel.ChannelBuffer;
 import io.cairn.agent.channel.InputChannel;
 import io.cairn.agent.task.Chain;
+import io.cairn.agent.task.Control;
 import io.cairn.agent.task.exchange.AligningTask;
 import io.cairn.agent.task.exchange.Alignment;
+import io.cairn.agent.task.exchange.AlignmentTimeouts;
 import io.cairn.agent.task.exchange.BarrierAligner;
-import io.cairn.agent.task.exchange.CheckpointView;
 import io.cairn.agent.task.exchange.ElementReader;
 import io.cairn.agent.task.exchange.Elements;
-import io.cairn.agent.task.exchange.PiecedRecord;
+import io.cairn.agent.task.exchange.InFlightRecords;
+import io.cairn.api.bare.BareInFlight;
 import io.cairn.api.bare.BareOperator;
 import io.cairn.api.bare.BarrierKind;
 import java.io.IOException;
@@ -24,59 +26,43 @@ import org.jspecify.annotations.Nullable;
  * Reads the forward input channels of a bare operator's task, one buffer of each channel in turn,
  * and aligns their barriers. The operator reads each message in the buffer in which it has arrived.
  *
- * <p>A bare operator is a low-level operator that exchanges raw bytes and handles keys, timers and
- * watermarks itself. Cairn runs Flink's operators inside bare operators. Forward channels carry the
- * ordinary messages and the barriers downstream.
+ * <p>If the operator allows it, a barrier passes the unread messages once its alignment has timed
+ * out, by the same rules as in an operator chain; see {@link BarrierAligner}.
  */
 final class BareInputs {
   private final int task;
   private final Chain chain;
   private final BareCutter cutter;
   private final Consumer<@Nullable AligningTask> aligning;
-  private final List<Port> ports = new ArrayList<>();
+  private final List<BarePort> ports = new ArrayList<>();
   private final BarrierAligner aligner;
   private final ElementReader reader = new ElementReader();
 
   /** The ports that have unread buffers and wait for their turn. */
-  private final ArrayDeque<Port> ready = new ArrayDeque<>();
+  private final ArrayDeque<BarePort> ready = new ArrayDeque<>();
 
   /** The port whose first buffer is being read, or null if there is none. */
-  private @Nullable Port current;
+  private @Nullable BarePort current;
 
   private long alignSinceNanos;
   private long alignBytes;
 
+  private final BareBacklog backlog;
+  private final AlignmentTimeouts timeouts = new AlignmentTimeouts();
+  private final ElementReader lookahead = new ElementReader();
+
+  /** The ports that are read even while the task is blocked, or has a backlog. */
+  private List<BarePort> urgent = List.of();
+
+  /**
+   * The running checkpoint from which the job will restart, if it holds messages that are still
+   * unread here. Otherwise 0. Those messages are left to the next attempt.
+   */
+  private long haltedAt;
+
   /** Takes the task's snapshot when a barrier has arrived on all channels. */
   interface BareCutter {
     void cut(long checkpointId, BarrierKind kind, Alignment alignment) throws Exception;
-  }
-
-  /** One input channel with its unread buffers. */
-  private static final class Port {
-    private final InputChannel channel;
-    private final int edge;
-    private final int sender;
-    private final ArrayDeque<ChannelBuffer> buffers = new ArrayDeque<>(2);
-
-    /** The offset at which reading continues in the first buffer. */
-    private int position;
-
-    /** Whether the port is in the queue of ready ports. */
-    private boolean queued;
-
-    private @Nullable PiecedRecord pieced;
-
-    /**
-     * The highest checkpoint id in a finish marker from the sender. That marker says that the
-     * sender has done all that the checkpoint requires.
-     */
-    private long finished;
-
-    Port(InputChannel channel, int edge, int sender) {
-      this.channel = channel;
-      this.edge = edge;
-      this.sender = sender;
-    }
   }
 
   /**
@@ -88,16 +74,24 @@ final class BareInputs {
       BareEdges edges,
       List<InputChannel> channels,
       Chain chain,
+      BareBacklog backlog,
       BareCutter cutter,
       Consumer<@Nullable AligningTask> aligning) {
     this.task = edges.task();
     this.chain = chain;
+    this.backlog = backlog;
     this.cutter = cutter;
     this.aligning = aligning;
     for (InputChannel channel : channels) {
-      ports.add(new Port(channel, edges.inputEdge(channel.key()), edges.sender(channel.key())));
+      ports.add(new BarePort(channel, edges.inputEdge(channel.key()), edges.sender(channel.key())));
     }
     this.aligner = new BarrierAligner(ports.size());
+  }
+
+  /** Gives the restored in-flight messages to an operator that has just been opened. */
+  void restore(BareOperator operator) throws Exception {
+    backlog.restore(operator);
+    urgent = ports.stream().filter(port -> backlog.isUrgent(port.edge)).toList();
   }
 
   /** Returns the number of channels. */
@@ -106,77 +100,156 @@ final class BareInputs {
   }
 
   void arrived(int port, ChannelBuffer buffer) {
-    Port to = ports.get(port);
-    to.buffers.add(buffer);
+    BarePort to = ports.get(port);
+    to.add(buffer);
     queue(to);
   }
 
-  private void queue(Port port) {
-    if (port != current
-        && !port.queued
-        && !port.buffers.isEmpty()
-        && !aligner.isHeld(port.channel.port())) {
+  private void queue(BarePort port) {
+    if (port != current && !port.queued && isReadable(port)) {
       port.queued = true;
       ready.add(port);
     }
   }
 
-  /** Returns whether a channel that is not blocked by barrier alignment has unread buffers. */
+  private boolean isReadable(BarePort port) {
+    return !port.isEmpty() && !aligner.isHeld(port.index());
+  }
+
+  /** Returns whether {@link #read} has something to pass to the operator. */
   boolean hasMore() {
-    return current != null || !ready.isEmpty();
+    BareInFlight.Backlog restored = backlog.status();
+    boolean queued = current != null || !ready.isEmpty();
+    return haltedAt == 0
+        && (restored == BareInFlight.Backlog.READY
+            || (restored == BareInFlight.Backlog.NONE && queued));
   }
 
   /**
    * Passes at most {@code budget} messages to the operator. Reading also stops after a snapshot,
-   * when the operator has no room, and when the task is blocked.
+   * when the operator has no room, and when the task must pause.
    */
-  void read(BareOperator operator, BooleanSupplier blocked, int budget, long now) throws Exception {
+  void read(BareOperator operator, BooleanSupplier pauses, int budget, long now) throws Exception {
     int left = budget;
-    while (left > 0 && hasMore() && !blocked.getAsBoolean() && operator.room() > 0) {
-      Port port = current == null ? begin() : current;
-      boolean held = false;
-      switch (reader.next()) {
-        case RECORD -> {
-          int offset = reader.position();
-          int length = reader.recordBytes();
-          reader.skipRecord();
-          pass(operator, port, reader.bytes(), offset, length);
-          left--;
-        }
-        case PIECE -> left -= passPiece(operator, port) ? 1 : 0;
-        case BARRIER -> {
-          BarrierAligner.Decision decision = marker(port, now);
-          held = decision == BarrierAligner.Decision.HOLD;
-          left = decision == BarrierAligner.Decision.TAKE ? 0 : left;
-        }
-        default -> throw new IOException(port.channel.key() + " carries a watermark");
-      }
-      if (held || !reader.hasNext()) {
-        leave(port);
+    while (left > 0 && hasMore() && !pauses.getAsBoolean() && operator.room() > 0) {
+      if (backlog.status() == BareInFlight.Backlog.NONE) {
+        left = readElement(operator, current == null ? begin(ready.element()) : current, left, now);
+      } else {
+        chain.times().begin(0);
+        backlog.replay();
+        chain.blame().check(task);
+        left--;
       }
     }
   }
 
-  private Port begin() {
-    Port port = ready.remove();
+  /** Reads one element of the current port, and returns the remaining budget. */
+  private int readElement(BareOperator operator, BarePort port, int budget, long now)
+      throws Exception {
+    int left = budget;
+    boolean held = false;
+    switch (reader.next()) {
+      case RECORD -> {
+        int offset = reader.position();
+        int length = reader.recordBytes();
+        reader.skipRecord();
+        pass(operator, port, reader.bytes(), offset, length);
+        left--;
+      }
+      case PIECE -> {
+        byte[] whole = port.piece(reader);
+        if (whole != null) {
+          pass(operator, port, whole, 0, whole.length);
+          left--;
+        }
+      }
+      case BARRIER -> {
+        BarrierAligner.Decision decision = marker(port, now);
+        held = decision == BarrierAligner.Decision.HOLD;
+        left = decision == BarrierAligner.Decision.TAKE ? 0 : left;
+      }
+      default -> throw new IOException(port.channel.key() + " carries a watermark");
+    }
+    if (held || !reader.hasNext()) {
+      leave();
+    }
+    return left;
+  }
+
+  private BarePort begin(BarePort port) {
+    ready.remove(port);
     port.queued = false;
-    reader.start(port.buffers.getFirst(), port.position);
+    port.begin(reader);
     current = port;
     return port;
   }
 
-  /** Stops reading a port. If its first buffer has been read, the sender gets its credit back. */
-  private void leave(Port port) {
-    current = null;
-    port.position = reader.hasNext() ? reader.position() : 0;
-    if (!reader.hasNext()) {
-      port.buffers.removeFirst();
-      port.channel.release();
+  /** Stops reading the current port, if there is one. */
+  private void leave() {
+    BarePort port = current;
+    if (port != null) {
+      current = null;
+      port.advanceTo(reader);
+      queue(port);
     }
-    queue(port);
   }
 
-  private void pass(BareOperator operator, Port port, byte[] bytes, int offset, int length)
+  /**
+   * Reads the urgent ports, and lets a barrier overtake if that is due. The task may be blocked.
+   */
+  void readAhead(BareOperator operator, long now) throws Exception {
+    for (BarePort port : urgent) {
+      while (haltedAt == 0 && isReadable(port) && operator.room() > 0) {
+        leave();
+        var unused = readElement(operator, begin(port), 1, now);
+      }
+    }
+    if (haltedAt == 0 && unalignedInNanos(now) == 0 && operator.room() > 0) {
+      overtake(aligner.next(), now);
+    }
+  }
+
+  /** Returns the time until the next checkpoint becomes unaligned, which is 0 if it has. */
+  long unalignedInNanos(long now) {
+    return timeouts.isEmpty()
+        ? Long.MAX_VALUE
+        : timeouts.remainingNanos(aligner.next(), now, Long.MAX_VALUE);
+  }
+
+  /** Returns whether the task has yet to take its snapshot for a running checkpoint. */
+  boolean awaitsBarrier() {
+    return aligner.next() != 0;
+  }
+
+  /** A barrier that is not found may wait at its sender, which then gets extra credit. */
+  private void overtake(long checkpointId, long now) throws Exception {
+    if (current != null) {
+      current.advanceTo(reader);
+    }
+    long unread = 0;
+    for (BarePort port : ports) {
+      unread += aligner.isHeld(port.index()) ? 0 : port.unreadBytes();
+    }
+    for (BarePort port : ports) {
+      if (aligner.hasArrived(port.index(), checkpointId)) {
+        continue;
+      }
+      boolean overtakes = unread <= InFlightRecords.MAX_BYTES && backlog.mayOvertake(port.edge);
+      BarrierKind kind = port.findBarrier(checkpointId, overtakes, lookahead);
+      if (kind != null) {
+        long before = aligner.aligning();
+        BarrierAligner.Decision decision = aligner.unalignedBarrier(port.index(), checkpointId);
+        decided(decision, before, checkpointId, kind, now);
+        if (decision != BarrierAligner.Decision.HOLD) {
+          return;
+        }
+      } else if (overtakes) {
+        port.channel.wakeSender();
+      }
+    }
+  }
+
+  private void pass(BareOperator operator, BarePort port, byte[] bytes, int offset, int length)
       throws Exception {
     alignBytes += length;
     chain.times().begin(0);
@@ -184,21 +257,8 @@ final class BareInputs {
     chain.blame().check(task);
   }
 
-  /**
-   * Reads one piece of a large message. If the message is then complete, this method passes the
-   * message to the operator and returns true.
-   */
-  private boolean passPiece(BareOperator operator, Port port) throws Exception {
-    PiecedRecord message = reader.piece(port.pieced);
-    port.pieced = message.isWhole() ? null : message;
-    if (message.isWhole()) {
-      pass(operator, port, message.bytes(), 0, message.bytes().length);
-    }
-    return message.isWhole();
-  }
-
   /** Reads a barrier or a finish marker. */
-  private BarrierAligner.Decision marker(Port port, long now) throws Exception {
+  private BarrierAligner.Decision marker(BarePort port, long now) throws Exception {
     long id = reader.barrier().checkpointId();
     byte type = reader.lastType();
     if (type == Elements.FINISHED) {
@@ -206,22 +266,42 @@ final class BareInputs {
       return BarrierAligner.Decision.IGNORE;
     }
     long before = aligner.aligning();
-    BarrierAligner.Decision decision = aligner.barrier(port.channel.port(), id);
+    BarrierAligner.Decision decision = aligner.barrier(port.index(), id);
+    decided(decision, before, id, Elements.kindOf(type), now);
+    return decision;
+  }
+
+  private void decided(
+      BarrierAligner.Decision decision, long before, long id, BarrierKind kind, long now)
+      throws Exception {
     if (decision != BarrierAligner.Decision.IGNORE && before != id) {
       alignSinceNanos = now;
       alignBytes = 0;
     }
     alignmentChanged(before);
     if (decision == BarrierAligner.Decision.TAKE) {
-      cutter.cut(id, Elements.kindOf(type), new Alignment(now - alignSinceNanos, alignBytes, 0));
+      List<BareInFlight.Message> overtaken = new ArrayList<>();
+      for (BarePort port : ports) {
+        if (aligner.hasInFlightRecords(port.index())) {
+          port.addOvertaken(id, lookahead, overtaken);
+        }
+      }
+      long stored = backlog.keep(overtaken);
+      haltedAt = kind == BarrierKind.SUSPEND && (stored > 0 || !overtaken.isEmpty()) ? id : 0;
+      cutter.cut(id, kind, new Alignment(now - alignSinceNanos, alignBytes, stored));
     }
-    return decision;
   }
 
-  /** Abandons the alignment if its checkpoint is over. */
-  void view(CheckpointView view) {
+  /**
+   * Starts the timeouts of new checkpoints, and abandons the alignment if its checkpoint is over.
+   */
+  void obey(Control control, long now) {
+    if (backlog.isEnabled()) {
+      timeouts.update(control.alignmentTimeouts(), now);
+    }
+    haltedAt = control.view().isOver(haltedAt) ? 0 : haltedAt;
     long before = aligner.aligning();
-    aligner.view(view);
+    aligner.view(control.view());
     alignmentChanged(before);
   }
 

@@ -53,6 +53,12 @@ import org.jspecify.annotations.Nullable;
  * the task has read that marker on all its inputs. A sink confirms the checkpoint instead.
  */
 public final class BareMachine implements Machine {
+  /** How long a step reads while a checkpoint runs that may become unaligned. */
+  private static final long SLICE_NANOS = 1_000_000;
+
+  /** The budget of the operator's own work while the task awaits such a checkpoint's barrier. */
+  private static final int BUDGET_BEFORE_BARRIER = 8;
+
   private final TaskIdentity identity;
   private final StoreContext context;
   private final Chain chain;
@@ -63,7 +69,8 @@ public final class BareMachine implements Machine {
   private final BareInputs inputs;
   private final BareOutputs outputs;
   private final BareCheckpoints checkpoints;
-  private final BooleanSupplier blocked;
+  private final BareBacklog backlog;
+  private final BooleanSupplier pauses = this::mustPause;
   private final ArrayDeque<Feedback> feedback = new ArrayDeque<>();
   private final Map<InputChannel, MessageAssembler> assemblers = new HashMap<>();
   private final boolean isRestoredAfterEnd;
@@ -74,6 +81,14 @@ public final class BareMachine implements Machine {
   private @Nullable BareCut cutting;
   private boolean draining;
   private boolean hasRoom = true;
+
+  /** Whether a checkpoint runs that may become unaligned for this task. */
+  private boolean hurries;
+
+  private long sliceEndNanos;
+
+  /** Whether the current step has taken a snapshot. */
+  private boolean hasCut;
 
   /** The id of the newest checkpoint whose required work this task has reported as finished. */
   private long finished;
@@ -103,6 +118,12 @@ public final class BareMachine implements Machine {
   public interface Host extends SourceReport {
     /** Publishes the progress of a barrier alignment, or null if there is none. */
     void aligning(@Nullable AligningTask progress);
+
+    /** Says whether each arriving buffer must wake the task, even while it is blocked. */
+    void watchInput(boolean watches);
+
+    /** Returns whether new orders wait for the end of the current step. */
+    boolean hasOrders();
 
     /** Returns what takes the task's snapshots. */
     TaskSnapshots snapshots();
@@ -147,9 +168,10 @@ public final class BareMachine implements Machine {
         wiring.inputs().stream()
             .filter(channel -> channel.key().lane() == ChannelKey.Lane.FORWARD)
             .toList();
-    this.inputs = new BareInputs(edges, forward, chain, this::cut, host::aligning);
+    this.backlog = new BareBacklog(identity, edges, context.store().operatorState());
+    this.inputs = new BareInputs(edges, forward, chain, backlog, this::cut, host::aligning);
     this.outputs = new BareOutputs(edges, identity.plan().keyGroups(), chain, wiring);
-    this.blocked = outputs::isBlocked;
+
     this.checkpoints = new BareCheckpoints(identity.spec().restoredCheckpoint());
     this.isRestoredAfterEnd = context.store().operatorState().get(OperatorStateNames.ENDED) != null;
     this.operator = code.code().get();
@@ -166,6 +188,7 @@ public final class BareMachine implements Machine {
                     wiring.wake(),
                     () -> cutting,
                     isRestoredAfterEnd)));
+    guarded(() -> inputs.restore(operator));
   }
 
   @Override
@@ -211,7 +234,9 @@ public final class BareMachine implements Machine {
   @Override
   public void obey(Control control, long now) throws TaskException {
     outputs.now(now);
-    inputs.view(control.view());
+    inputs.obey(control, now);
+    hurries = backlog.isEnabled() && !control.alignmentTimeouts().isEmpty();
+    host.watchInput(hurries);
     if (isSource()) {
       control.triggers().forEach(checkpoints::trigger);
     }
@@ -240,21 +265,42 @@ public final class BareMachine implements Machine {
       context.now(wallMillis);
       checkOtherThreads();
       deliverFeedback();
-      inputs.read(operator, blocked, budget, now);
-      boolean works = work(budget);
+      hasCut = false;
+      boolean lackedRoom = hurries && operator.room() == 0;
+      inputs.readAhead(operator, now);
+      sliceEndNanos = hurries ? wiring.threads().nanos() + SLICE_NANOS : 0;
+      inputs.read(operator, pauses, budget, now);
+      boolean works =
+          work(
+              hurries && inputs.awaitsBarrier() ? Math.min(budget, BUDGET_BEFORE_BARRIER) : budget);
       chain.blame().check(identity.task());
-      boolean hasCut = isSource() && stepSource();
+      if (isSource()) {
+        stepSource();
+      }
       finishIfDone();
       noteWatermark();
       hasRoom = operator.room() > 0;
       long untilFlush = outputs.flushIfDue(now);
       boolean more = works || (hasRoom && inputs.hasMore());
-      return hasCut || (more && !outputs.isBlocked())
-          ? 0
-          : Math.min(untilFlush, ChainMachine.LONGEST_REST_NANOS);
+      if (hasCut || (lackedRoom && hasRoom) || (more && !outputs.isBlocked())) {
+        return 0;
+      }
+      long rest = Math.min(untilFlush, ChainMachine.LONGEST_REST_NANOS);
+      long untilUnaligned = inputs.unalignedInNanos(now);
+      return untilUnaligned == 0 ? rest : Math.min(rest, untilUnaligned);
     } catch (Throwable e) { // User code may throw any Throwable.
       throw chain.blame().of(identity.task(), e);
     }
+  }
+
+  /**
+   * Returns whether the step must stop reading. Its budget suits the speed of the last steps, so it
+   * could last for minutes after a sudden slowdown. An unaligned checkpoint must not wait for that.
+   */
+  private boolean mustPause() {
+    return outputs.isBlocked()
+        || (backlog.isEnabled() && host.hasOrders())
+        || (hurries && wiring.threads().nanos() - sliceEndNanos > 0);
   }
 
   /**
@@ -300,11 +346,8 @@ public final class BareMachine implements Machine {
     }
   }
 
-  /**
-   * Reports the end of a source's input, and emits its next barrier. Returns whether a barrier was
-   * emitted.
-   */
-  private boolean stepSource() throws Exception {
+  /** Reports the end of a source's input, and emits its next barrier. */
+  private void stepSource() throws Exception {
     if (!exhausted && (draining || isRestoredAfterEnd || operator.isExhausted())) {
       exhausted = true;
       host.endOfInput();
@@ -314,7 +357,6 @@ public final class BareMachine implements Machine {
       host.barrierTaken(checkpointId);
       cut(checkpointId, checkpoints.kindOf(checkpointId), Alignment.NONE);
     }
-    return checkpointId != 0;
   }
 
   /** Forwards a barrier and takes the snapshot. */
@@ -328,6 +370,7 @@ public final class BareMachine implements Machine {
     cutting = null;
     cut.takeSnapshot();
     checkpoints.taken(checkpointId, kind);
+    hasCut = true;
   }
 
   private void checkHealth() throws ChannelException, TaskException {

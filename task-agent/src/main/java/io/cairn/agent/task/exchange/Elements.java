@@ -68,12 +68,25 @@ public final class Elements {
   static final int MAX_BYTES_IN_PIECES = 64 << 20;
 
   /** The maximum size of the variable-length integer at the start of an element. */
-  static final int MAX_LENGTH_BYTES = 4;
+  public static final int MAX_LENGTH_BYTES = 4;
 
   /** The largest serialized record that fits into one buffer. */
   static final int MAX_RECORD_BYTES = ChannelLimits.MAX_BUFFER_BYTES - MAX_LENGTH_BYTES;
 
   private Elements() {}
+
+  /** Writes a record with its length into an array that has room, and returns the next offset. */
+  public static int putRecord(byte[] record, int from, int size, byte[] target, int offset) {
+    int at = offset;
+    int rest = size + 1;
+    while (rest > 0x7f) {
+      target[at++] = (byte) (rest | 0x80);
+      rest >>>= 7;
+    }
+    target[at++] = (byte) rest;
+    System.arraycopy(record, from, target, at, size);
+    return at + size;
+  }
 
   /** Returns the type byte of a bare operator's barrier. */
   public static byte typeOf(BarrierKind kind) {

@@ -92,14 +92,7 @@ public final class OutputPort {
   }
 
   private void append(byte[] record, int from, int size) {
-    int rest = size + 1;
-    while (rest > 0x7f) {
-      bytes[length++] = (byte) (rest | 0x80);
-      rest >>>= 7;
-    }
-    bytes[length++] = (byte) rest;
-    System.arraycopy(record, from, bytes, length, size);
-    length += size;
+    length = Elements.putRecord(record, from, size, bytes, length);
   }
 
   /** Writes a large record in pieces, each in a buffer of its own. */

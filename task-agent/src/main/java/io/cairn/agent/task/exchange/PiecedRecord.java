@@ -50,4 +50,12 @@ public final class PiecedRecord {
   public ByteReader input() {
     return new ByteReader(bytes, 0, length);
   }
+
+  /** Returns a record with the same pieces, to which further ones can be added separately. */
+  public PiecedRecord copy() {
+    PiecedRecord copy = new PiecedRecord(bytes.length);
+    System.arraycopy(bytes, 0, copy.bytes, 0, length);
+    copy.length = length;
+    return copy;
+  }
 }

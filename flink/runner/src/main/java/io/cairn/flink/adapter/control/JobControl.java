@@ -67,7 +67,7 @@ final class JobControl {
   private final List<Rejoins> rejoins = new ArrayList<>();
   private final OperatorState<byte[]> layout;
   private final List<Formats> formats = new ArrayList<>();
-  private final List<Subtasks> sources = new ArrayList<>();
+  private final List<Subtasks> awaited = new ArrayList<>();
   private final SnapshotSlot slot;
 
   /** The checkpoints whose barriers have been sent, and whose end is not known. */
@@ -108,6 +108,8 @@ final class JobControl {
   void open(Secrets secrets) throws Exception {
     FileSystems.initializeOnce(secrets.resolveSettings(plan.jobConfiguration()), loader, context);
     Optional<ControlState> restored = restore();
+    InFlightLoss.checkRemovedChains(
+        restored.map(ControlState::chains).orElse(List.of()), plan, context);
     restoredId = restored.map(ControlState::checkpointId).orElse(Message.NO_CHECKPOINT);
     origin = restored.flatMap(ControlState::origin);
     checkpoints =
@@ -128,8 +130,8 @@ final class JobControl {
       Subtasks heard = new Subtasks(outbox.parallelism(vertex));
       subtasks.add(heard);
       rejoins.add(new Rejoins(outbox.parallelism(vertex)));
-      if (plan.isSource(vertex)) {
-        sources.add(heard);
+      if (plan.awaitsEndOf(vertex)) {
+        awaited.add(heard);
       }
       formats.add(new Formats(vertex, outbox.parallelism(vertex), secrets, loader));
       if (!hasState && !context.isRestoredAfterEnd()) {
@@ -141,7 +143,7 @@ final class JobControl {
                 services,
                 vertex,
                 secrets.resolve(provider).deserializeValue(loader),
-                subtask -> heard.hasEnded(subtask) && !stopping));
+                subtask -> heard.hasEnded(subtask) && !stopping && plan.isSource(vertex)));
       }
     }
     coordinators.start(restored);
@@ -362,7 +364,7 @@ final class JobControl {
   }
 
   boolean isExhausted() {
-    exhausted |= going && allReady() && sources.stream().allMatch(Subtasks::allEnded);
+    exhausted |= going && allReady() && awaited.stream().allMatch(Subtasks::allEnded);
     return exhausted;
   }
 

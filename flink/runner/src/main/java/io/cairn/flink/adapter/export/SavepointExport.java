@@ -128,6 +128,10 @@ public final class SavepointExport {
 
   private Written writeSubtask(ControlState.Chain chain, int index) throws IOException {
     try (StoredJob.Task task = job.open(chain.id(), index)) {
+      if (task.hasInFlightRecords()) {
+        throw new IOException(
+            "the checkpoint is unaligned, and has in-flight records; export a savepoint");
+      }
       StoredSubtask subtask = StoredSubtask.read(task);
       StoredKeyedState keyed = new StoredKeyedState(task.rows(), loader);
       Set<OperatorID> withKeys = keyed.operators();

@@ -90,6 +90,12 @@ public final class FlinkSettings {
     useIfDefault(StateRecoveryOptions.RESTORE_MODE);
     useIfDefault(CheckpointingOptions.CHECKPOINTING_CONSISTENCY_MODE);
     useIfDefault(CheckpointingOptions.ENABLE_UNALIGNED);
+    if (isUnaligned()) {
+      use(CheckpointingOptions.ENABLE_UNALIGNED);
+      set(
+          "alignmentTimeoutMillis",
+          use(CheckpointingOptions.ALIGNED_CHECKPOINT_TIMEOUT).orElse(Duration.ZERO).toMillis());
+    }
     useIfDefault(CheckpointingOptions.ENABLE_CHECKPOINTS_AFTER_TASKS_FINISH);
   }
 
@@ -111,6 +117,13 @@ public final class FlinkSettings {
     use(CheckpointingOptions.TOLERABLE_FAILURE_NUMBER)
         .ifPresent(count -> set("tolerableFailures", count));
     return interval.isPresent();
+  }
+
+  private boolean isUnaligned() {
+    return enablesCheckpoints
+        && given.get(CheckpointingOptions.CHECKPOINTING_CONSISTENCY_MODE)
+            == CheckpointingMode.EXACTLY_ONCE
+        && given.get(CheckpointingOptions.ENABLE_UNALIGNED);
   }
 
   private void translateRestarts(boolean checkpointing) {
@@ -219,11 +232,10 @@ public final class FlinkSettings {
       seen.set(KeyedBackends.OBJECTS, false);
     }
     doubt.ifPresent(why -> seen.setString(Plan.NO_CHECKPOINTS, why));
-    if (enablesCheckpoints
-        && given.get(CheckpointingOptions.CHECKPOINTING_CONSISTENCY_MODE)
-            == CheckpointingMode.EXACTLY_ONCE
-        && given.get(CheckpointingOptions.ENABLE_UNALIGNED)
-        && given.get(CheckpointingOptions.ENABLE_UNALIGNED_INTERRUPTIBLE_TIMERS)) {
+    if (isUnaligned()) {
+      seen.setString(Plan.UNALIGNED, "true");
+    }
+    if (isUnaligned() && given.get(CheckpointingOptions.ENABLE_UNALIGNED_INTERRUPTIBLE_TIMERS)) {
       seen.setString(Plan.INTERRUPTS_TIMERS, "true");
     }
     seen.set(CheckpointingOptions.CHECKPOINTING_CONSISTENCY_MODE, CheckpointingMode.EXACTLY_ONCE);

@@ -48,6 +48,9 @@ public record Plan(
   /** The key in the job's settings that says that the job has enabled interruptible timers. */
   static final String INTERRUPTS_TIMERS = "cairn-runner.interruptible-timers";
 
+  /** The key in the job's settings that says that the job has enabled unaligned checkpoints. */
+  static final String UNALIGNED = "cairn-runner.unaligned";
+
   /** The key in the job's settings whose value says why the job gets no default checkpoints. */
   static final String NO_CHECKPOINTS = "cairn-runner.no-checkpoints";
 
@@ -128,6 +131,20 @@ public record Plan(
   /** Returns why a job that has not enabled checkpoints does not get Cairn's default ones. */
   public Optional<String> reasonAgainstCheckpoints() {
     return Optional.ofNullable(jobConfiguration.toMap().get(NO_CHECKPOINTS));
+  }
+
+  /** Returns whether barriers may overtake records. */
+  public boolean isUnaligned() {
+    return jobConfiguration.containsKey(UNALIGNED);
+  }
+
+  /**
+   * Returns whether the job's last checkpoint waits until a vertex has read all its input. That
+   * checkpoint is aligned, so a job with unaligned ones goes on with those while records are
+   * queued.
+   */
+  public boolean awaitsEndOf(Vertex vertex) {
+    return isUnaligned() || isSource(vertex);
   }
 
   /** Returns whether a checkpoint may pass while timers fire. */

@@ -48,4 +48,17 @@ final class ChannelWatermarks {
     }
     return slowest < 0 ? OptionalInt.empty() : OptionalInt.of(slowest);
   }
+
+  /** Returns the watermark of the {@link #slowest} channel, or the minimum if there is none. */
+  long lowestMillis() {
+    OptionalInt channel = slowest();
+    return channel.isPresent() ? millis[channel.getAsInt()] : Long.MIN_VALUE;
+  }
+
+  ChannelWatermarks copy() {
+    ChannelWatermarks copy = new ChannelWatermarks(millis.length);
+    System.arraycopy(millis, 0, copy.millis, 0, millis.length);
+    System.arraycopy(idle, 0, copy.idle, 0, idle.length);
+    return copy;
+  }
 }

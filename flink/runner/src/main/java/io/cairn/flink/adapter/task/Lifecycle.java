@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.runtime.checkpoint.JobManagerTaskRestore;
 import org.apache.flink.runtime.checkpoint.TaskStateSnapshot;
@@ -47,6 +48,9 @@ final class Lifecycle implements ControlClient.Listener {
   private final EarlyMessages early = new EarlyMessages();
   private final Gauges gauges;
   private LifecycleState state;
+
+  /** Is null on an agent of release 0.5.0, which knows no unaligned checkpoints of Flink jobs. */
+  private @Nullable InFlight inFlight;
 
   /** The operator state, from its arrival until the operators have opened. */
   private Optional<JobManagerTaskRestore> restored = Optional.empty();
@@ -136,6 +140,11 @@ final class Lifecycle implements ControlClient.Listener {
     return chain().task();
   }
 
+  InFlight inFlight(UnaryOperator<Exception> reported) {
+    inFlight = new InFlight(wiring, reported);
+    return inFlight;
+  }
+
   void offerState() throws IOException {
     control.offer(restore.offer());
   }
@@ -149,6 +158,9 @@ final class Lifecycle implements ControlClient.Listener {
       restored = Optional.of(new JobManagerTaskRestore(restoredId.orElseThrow(), snapshot));
     }
     on(new LifecycleEvent.Restored(origin));
+    if (inFlight != null) {
+      inFlight.opened(chain);
+    }
     restored = Optional.empty();
     for (EarlyMessages.Message next = early.poll(); next != null; next = early.poll()) {
       receive(next.inputEdge(), next.sender(), next.bytes(), 0, next.bytes().length);
@@ -196,7 +208,7 @@ final class Lifecycle implements ControlClient.Listener {
   }
 
   private void reportEndOfInput() {
-    if (wiring.plan().isSource(wiring.vertex())) {
+    if (wiring.plan().awaitsEndOf(wiring.vertex())) {
       control.endOfInput();
     }
   }
@@ -347,6 +359,9 @@ final class Lifecycle implements ControlClient.Listener {
     closing.task().close(finished);
     chain = null;
     mail = null;
+    if (inFlight != null) {
+      inFlight.closed();
+    }
     gauges.closed();
     closing.release();
   }

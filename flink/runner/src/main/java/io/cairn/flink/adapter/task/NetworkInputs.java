@@ -18,6 +18,7 @@ import org.apache.flink.streaming.api.operators.InputSelectable;
 import org.apache.flink.streaming.api.operators.MultipleInputStreamOperator;
 import org.apache.flink.streaming.api.operators.StreamOperator;
 import org.apache.flink.streaming.api.operators.TwoInputStreamOperator;
+import org.apache.flink.streaming.api.watermark.Watermark;
 import org.apache.flink.streaming.runtime.streamrecord.StreamElement;
 import org.apache.flink.streaming.runtime.streamrecord.StreamRecord;
 import org.apache.flink.streaming.runtime.tasks.OperatorChain;
@@ -118,7 +119,7 @@ final class NetworkInputs implements ChainInput {
    * Returns the zero-based index of the input that an edge feeds. Flink gives the number 0 to a
    * single input, and counts several inputs from 1.
    */
-  private static int inputOf(StreamEdge edge) {
+  static int inputOf(StreamEdge edge) {
     return Math.max(0, edge.getTypeNumber() - 1);
   }
 
@@ -135,12 +136,33 @@ final class NetworkInputs implements ChainInput {
         port.emitRecord(record);
       }
     } else if (!port.hasEnded()) {
-      int channel = channelOffsets[gate] + sender;
-      if (interruptsTimers && element.isWatermark()) {
-        mailbox.interruptibly(() -> port.merge(element, channel));
-      } else {
-        port.merge(element, channel);
-      }
+      merge(port, element, channelOffsets[gate] + sender);
+    }
+  }
+
+  private void merge(InputPort port, StreamElement element, int channel) throws Exception {
+    if (interruptsTimers && element.isWatermark()) {
+      mailbox.interruptibly(() -> port.merge(element, channel));
+    } else {
+      port.merge(element, channel);
+    }
+  }
+
+  /** Returns the input that a gate feeds. */
+  InputPort portOf(int gate) {
+    return portOfGate[gate];
+  }
+
+  /** Returns the number of a sender's channel within its input. */
+  int channelOf(int gate, int sender) {
+    return channelOffsets[gate] + sender;
+  }
+
+  /** Acts as if each sender of a gate had sent this watermark. */
+  void advance(int gate, long watermarkMillis) throws Exception {
+    Peers peers = senders.get(gate);
+    for (int i = 0; i < peers.count() && !portOf(gate).hasEnded(); i++) {
+      merge(portOf(gate), new Watermark(watermarkMillis), channelOf(gate, peers.first() + i));
     }
   }
 

@@ -50,6 +50,10 @@ final class OpenChain {
     inputs = task.input() instanceof NetworkInputs network ? network : null;
   }
 
+  SubtaskEnvironment environment() {
+    return environment;
+  }
+
   SteppedStreamTask task() {
     return task;
   }

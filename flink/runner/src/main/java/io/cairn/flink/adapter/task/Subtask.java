@@ -3,6 +3,7 @@ package io.cairn.flink.adapter.task;
 import io.cairn.api.bare.BareContext;
 import io.cairn.api.bare.BareEndpoint;
 import io.cairn.api.bare.BareFailure;
+import io.cairn.api.bare.BareInFlight;
 import io.cairn.api.bare.BareOperator;
 import io.cairn.api.bare.BareStatus;
 import io.cairn.api.bare.BareTap;
@@ -80,6 +81,11 @@ public final class Subtask implements BareOperator {
   @Override
   public Optional<List<BareTap>> taps() {
     return gauges.taps();
+  }
+
+  @Override
+  public Optional<BareInFlight> inFlight() {
+    return Optional.of(opened().inFlight(this::reported));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.cairn.flink.adapter.plan;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +9,7 @@ import io.cairn.api.JobDefinitionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -172,5 +174,20 @@ final class PlannerTest {
       assertRefused("submit the job again", () -> PlanFile.read(changed));
       assertRefused("submit the job again", () -> PlanFile.read(cut));
     }
+  }
+
+  @Test
+  void unalignedCheckpointsKeepFlinksTimeoutAndNeedExactlyOnce() {
+    Map<String, String> settings = new HashMap<>(Map.of("execution.checkpointing.interval", "3 s"));
+    assertFalse(plan(settings).isUnaligned());
+    settings.put("execution.checkpointing.unaligned.enabled", "true");
+    assertEquals(0L, plan(settings).submission().policy().get("alignmentTimeoutMillis"));
+    settings.put("execution.checkpointing.aligned-checkpoint-timeout", "2 s");
+    Plan plan = plan(settings);
+    assertTrue(plan.isUnaligned());
+    assertEquals(2000L, plan.submission().policy().get("alignmentTimeoutMillis"));
+    assertEquals(List.of(), plan.submission().ignoredSettings());
+    settings.put("execution.checkpointing.mode", "AT_LEAST_ONCE");
+    assertFalse(plan(settings).isUnaligned());
   }
 }
