@@ -1,7 +1,10 @@
 package io.cairn.flink;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.api.JobDefinitionException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -12,6 +15,7 @@ import org.apache.flink.api.common.state.CheckpointListener;
 import org.apache.flink.api.common.state.ValueState;
 import org.apache.flink.api.common.state.ValueStateDescriptor;
 import org.apache.flink.api.common.typeinfo.Types;
+import org.apache.flink.api.java.ExecutionEnvironment;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.streaming.api.checkpoint.ListCheckpointed;
 import org.apache.flink.streaming.api.functions.source.SourceFunction;
@@ -105,5 +109,14 @@ final class Flink120Test {
       sum.update(sum.value() + number);
       return sum.value();
     }
+  }
+
+  @Test
+  void aDataSetProgramIsRefusedAsBatchModeIs() {
+    FlinkProgram program =
+        FlinkProgram.of(
+            unused -> ExecutionEnvironment.getExecutionEnvironment().fromElements(1).print());
+    String message = assertThrows(JobDefinitionException.class, program::runOnCairn).getMessage();
+    assertTrue(message.contains("the DataSet API, which runs in batch mode"), message);
   }
 }

@@ -55,7 +55,11 @@ public final class CairnExecutor implements PipelineExecutor {
   public CompletableFuture<JobClient> execute(
       Pipeline pipeline, Configuration settings, ClassLoader loader)
       throws IOException, InterruptedException, JobExecutionException {
-    StreamGraph graph = (StreamGraph) pipeline;
+    if (!(pipeline instanceof StreamGraph graph)) {
+      throw new JobDefinitionException(
+          "the job cannot run on Cairn: it uses the DataSet API, which runs in batch mode; use the"
+              + " DataStream API in streaming mode, which also reads bounded input");
+    }
     List<Path> jars = new ArrayList<>(localFiles(settings, PipelineOptions.JARS));
     jars.addAll(localFiles(settings, PipelineOptions.CLASSPATHS));
     String savepoint = savepointOfCairn(settings);

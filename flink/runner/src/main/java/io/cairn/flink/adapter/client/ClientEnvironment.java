@@ -2,6 +2,7 @@ package io.cairn.flink.adapter.client;
 
 import io.cairn.flink.adapter.plan.DataStreamV2;
 import io.cairn.flink.adapter.plan.SingleExecutor;
+import io.cairn.flink.adapter.version.DataSets;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -49,7 +50,10 @@ public final class ClientEnvironment extends StreamExecutionEnvironment {
           return new ClientEnvironment(executor, all, loader);
         });
     try {
-      DataStreamV2.redirecting(program, settings);
+      DataSets.redirecting(
+          () -> DataStreamV2.redirecting(program, settings),
+          new SingleExecutor(executor),
+          settings);
     } finally {
       resetContextEnvironment();
     }

@@ -27,11 +27,11 @@ final class GraphTraits {
 
   static void addTo(Configuration settings, StreamGraph graph, JobGraph job, ClassLoader loader) {
     List<JobVertex> vertices = job.getVerticesSortedTopologicallyFromSources();
-    List<SlotSharingGroup> groups =
-        vertices.stream().map(JobVertex::getSlotSharingGroup).distinct().toList();
+    List<Object> groups =
+        vertices.stream().map(one -> CoLocation.slotGroupOf(one, vertices)).distinct().toList();
     for (int index = 0; index < vertices.size(); index++) {
       JobVertex vertex = vertices.get(index);
-      int group = groups.indexOf(vertex.getSlotSharingGroup()) + 1;
+      int group = groups.indexOf(CoLocation.slotGroupOf(vertex, vertices)) + 1;
       settings.setString(Plan.SLOT_GROUP + index, Integer.toString(group));
       nodesOf(vertex, graph, loader)
           .forEach(
@@ -43,7 +43,9 @@ final class GraphTraits {
               });
     }
     // The control task cannot take back the splits of an InputFormat, or resend collected rows.
+    // A region that restarts by itself could move away from the chains that are co-located with it.
     if (!ExactRestore.collects(graph)
+        && groups.stream().allMatch(SlotSharingGroup.class::isInstance)
         && vertices.stream().noneMatch(InputOutputFormatVertex.class::isInstance)
         && !settings.get(JobManagerOptions.EXECUTION_FAILOVER_STRATEGY).equalsIgnoreCase("full")) {
       settings.setString(Plan.REGIONS, "true");

@@ -169,7 +169,7 @@ public final class Planner {
   /**
    * Decides which vertices a rescale leaves alone. They are those that {@code flink run -p} leaves
    * alone, because the program has set their parallelism. Both ends of a forward edge must keep the
-   * same parallelism, or records would change their order.
+   * same parallelism, or records would change their order. So must co-located vertices.
    */
   private boolean[] fixedParallelisms(List<Edge> edges) {
     boolean[] fixed = new boolean[sorted.size()];
@@ -180,6 +180,14 @@ public final class Planner {
     boolean spreading = true;
     while (spreading) {
       spreading = false;
+      for (int one = 0; one < fixed.length; one++) {
+        for (int other = 0; fixed[one] && other < fixed.length; other++) {
+          if (!fixed[other] && CoLocation.binds(sorted.get(one), sorted.get(other))) {
+            fixed[other] = true;
+            spreading = true;
+          }
+        }
+      }
       for (Edge edge : edges) {
         if (edge.forward() && fixed[edge.from()] != fixed[edge.to()]) {
           fixed[edge.from()] = true;

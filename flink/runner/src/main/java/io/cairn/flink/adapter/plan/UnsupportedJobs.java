@@ -173,10 +173,7 @@ final class UnsupportedJobs {
     }
   }
 
-  /**
-   * Refuses chains that must share a process, because Cairn places each chain by itself. For
-   * example, the committer of Flink's Kafka sink talks to its writer through a static field.
-   */
+  /** Subtasks with the same index share a slot only if their chains are equally wide. */
   private static void checkCoLocation(JobGraph job, JobVertex vertex) {
     CoLocationGroup group = vertex.getCoLocationGroup();
     if (group == null) {
@@ -184,10 +181,11 @@ final class UnsupportedJobs {
     }
     for (JobVertexID member : group.getVertexIds()) {
       refuseIf(
-          !member.equals(vertex.getID()),
+          Math.max(1, job.findVertexByID(member).getParallelism())
+              != Math.max(1, vertex.getParallelism()),
           operator(vertex.getName()),
           "it must share a process with " + operator(job.findVertexByID(member).getName()),
-          "enable operator chaining, and give both the same parallelism");
+          "give both the same parallelism");
     }
   }
 

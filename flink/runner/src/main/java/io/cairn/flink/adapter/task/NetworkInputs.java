@@ -21,7 +21,9 @@ import org.apache.flink.streaming.api.operators.TwoInputStreamOperator;
 import org.apache.flink.streaming.api.watermark.Watermark;
 import org.apache.flink.streaming.runtime.streamrecord.StreamElement;
 import org.apache.flink.streaming.runtime.streamrecord.StreamRecord;
+import org.apache.flink.streaming.runtime.tasks.MultipleInputStreamTask;
 import org.apache.flink.streaming.runtime.tasks.OperatorChain;
+import org.apache.flink.streaming.runtime.tasks.TwoInputStreamTask;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the messages from upstream subtasks into calls of the chain's first operator. */
@@ -52,7 +54,8 @@ final class NetworkInputs implements ChainInput {
     refuseUnsupported(operator, config.getInputs(loader), environment.wiring());
     this.chain = chain;
     this.mailbox = environment.mailbox();
-    List<InputPort.Methods> inputs = inputsOf(operator);
+    List<InputPort.Methods> inputs =
+        inputsOf(operator, environment.wiring().vertex().invokableClassName());
     List<StreamEdge> edges = config.getInPhysicalEdges(loader);
     senders = environment.wiring().senders();
     portOfGate = new InputPort[senders.size()];
@@ -99,16 +102,18 @@ final class NetworkInputs implements ChainInput {
     }
   }
 
+  /** An operator may implement the interfaces of several kinds, so the job graph decides. */
   @SuppressWarnings("unchecked") // the serializer of each input matches the operator's type
-  private static List<InputPort.Methods> inputsOf(StreamOperator<?> operator) {
-    if (operator instanceof MultipleInputStreamOperator<?> many) {
+  private static List<InputPort.Methods> inputsOf(StreamOperator<?> operator, String taskClass) {
+    if (taskClass.equals(MultipleInputStreamTask.class.getName())) {
+      var many = (MultipleInputStreamOperator<?>) operator;
       List<InputPort.Methods> inputs = new ArrayList<>();
       for (Input<?> input : many.getInputs()) {
         inputs.add(InputPort.Methods.of((Input<Object>) input));
       }
       return inputs;
     }
-    if (operator instanceof TwoInputStreamOperator) {
+    if (taskClass.equals(TwoInputStreamTask.class.getName())) {
       var two = (TwoInputStreamOperator<Object, Object, ?>) operator;
       return List.of(InputPort.Methods.firstOf(two), InputPort.Methods.secondOf(two));
     }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.streaming.api.datastream.DataStream;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
@@ -64,17 +65,25 @@ final class PlannerTest {
   }
 
   @Test
-  void operatorsThatMustShareAProcessRunOnlyInOneChain() {
-    Consumer<DataStream<Long>> coLocated =
+  void coLocatedChainsThatNoForwardEdgeConnectsGetSlotsOfTheirOwn() {
+    Plan forward = coLocated(writer -> writer.map(n -> n));
+    assertEquals(List.of(1, 1, 1), forward.vertices().stream().map(forward::slotGroup).toList());
+    Plan apart = coLocated(writer -> writer.rebalance().map(n -> n).setParallelism(2));
+    assertEquals(List.of(1, 2, 2), apart.vertices().stream().map(apart::slotGroup).toList());
+    assertTrue(apart.vertices().get(1).parallelismFixed());
+    assertRefused(
+        "'writer' cannot run on Cairn: it must share a process with operator 'Map'",
+        () -> coLocated(writer -> writer.map(n -> n).setParallelism(3)));
+  }
+
+  private static Plan coLocated(UnaryOperator<DataStream<Long>> committer) {
+    return plan(
+        Map.of("pipeline.operator-chaining.enabled", "false", "parallelism.default", "2"),
         numbers -> {
           var writer = numbers.map(n -> n).name("writer");
           writer.getTransformation().setCoLocationGroupKey("sink");
-          writer.map(n -> n).name("committer").getTransformation().setCoLocationGroupKey("sink");
-        };
-    assertEquals(1, plan(Map.of(), coLocated).vertices().size());
-    assertRefused(
-        "'writer' cannot run on Cairn: it must share a process with operator 'committer'",
-        () -> plan(Map.of("pipeline.operator-chaining.enabled", "false"), coLocated));
+          committer.apply(writer).getTransformation().setCoLocationGroupKey("sink");
+        });
   }
 
   @Test
