@@ -13,11 +13,14 @@ import io.cairn.api.JobBuilder;
 import io.cairn.api.JobDefinition;
 import io.cairn.api.bare.BareContext;
 import io.cairn.api.bare.BareGraph;
+import io.cairn.api.bare.BareInFlight;
 import io.cairn.api.bare.BareOperator;
 import io.cairn.api.bare.BareStatus;
 import io.cairn.api.bare.BarrierKind;
+import io.cairn.api.bare.ByteRange;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -56,6 +59,7 @@ class BareTasksTest {
     final List<String> events = new CopyOnWriteArrayList<>();
     private final BlockingQueue<Work> work = new LinkedBlockingQueue<>();
     volatile BareContext context;
+    volatile Optional<BareInFlight> inFlight = Optional.empty();
     volatile int room = Integer.MAX_VALUE;
     volatile boolean accepts = true;
     volatile boolean finished = true;
@@ -102,6 +106,11 @@ class BareTasksTest {
         next.run();
       }
       return false;
+    }
+
+    @Override
+    public Optional<BareInFlight> inFlight() {
+      return inFlight;
     }
 
     @Override
@@ -420,5 +429,70 @@ class BareTasksTest {
     TaskFailure failure = running.recorder().awaitFailure();
     assertEquals(task, failure.task());
     assertTrue(failure.reasonWithValues().contains(why), failure::reasonWithValues);
+  }
+
+  /** Keeps its task from reading until a barrier has overtaken the messages. */
+  private static final class Overtaken implements BareInFlight {
+    volatile int messages;
+
+    @Override
+    public boolean isEnabled() {
+      return true;
+    }
+
+    @Override
+    public boolean isUrgent(int inputEdge) {
+      return false;
+    }
+
+    @Override
+    public boolean mayOvertake(int inputEdge) {
+      return true;
+    }
+
+    @Override
+    public Map<Integer, List<ByteRange>> snapshot(List<BareInFlight.Message> overtaken) {
+      messages = overtaken.size();
+      return Map.of(0, overtaken.stream().map(BareInFlight.Message::bytes).toList());
+    }
+
+    @Override
+    public void restore(List<List<byte[]>> batches) {}
+
+    @Override
+    public BareInFlight.Backlog backlog() {
+      return messages == 0 ? BareInFlight.Backlog.WAITING : BareInFlight.Backlog.NONE;
+    }
+
+    @Override
+    public void replay() {}
+  }
+
+  @Test
+  void theOvertakenMessagesOfAHaltAreReadOnlyIfItIsGivenUp() throws Exception {
+    Overtaken overtaken = new Overtaken();
+    down.inFlight = Optional.of(overtaken);
+    start(2);
+    up.soon(
+        () -> {
+          Collections.nCopies(20, new byte[40_000]).forEach(up::send);
+          up.events.add("sent");
+        });
+    awaitEvent(up, "sent");
+    tell(
+        Orders.NONE
+            .settle(0, List.of(1L))
+            .trigger(new Barrier(1, false, true))
+            .unalignAfter(1, Duration.ofMillis(50)));
+    awaitEvent(down, "SUSPEND 1");
+    assertEquals(20, overtaken.messages);
+    down.soon(() -> down.events.add("stepped"));
+    awaitEvent(down, "stepped");
+    assertEquals(0, down.messages.size());
+
+    tell(Orders.NONE.settle(1, List.of()));
+    for (int i = 0; i < 20; i++) {
+      assertEquals(40_000, take(down.messages).length);
+    }
   }
 }
