@@ -248,8 +248,8 @@ final class UnalignedTest {
     }
     Steps rekeyed = in -> slow(in.keyBy(n -> n + 1), "slow");
     assertRefused(kept, "their keys have changed", rekeyed);
-    assertRefused(kept, "its partitioning has changed", in -> slow(in.rebalance(), "slow"));
-    assertRefused(kept, "no longer has that chain", in -> slow(in.keyBy(n -> n), "other"));
+    assertRefused(kept, "their partitioning has changed", in -> slow(in.rebalance(), "slow"));
+    assertRefused(kept, "no longer has their chain", in -> slow(in.keyBy(n -> n), "other"));
     assertRefused(
         kept,
         "their type has changed",

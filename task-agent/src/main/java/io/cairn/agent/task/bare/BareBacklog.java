@@ -1,6 +1,8 @@
 package io.cairn.agent.task.bare;
 
 import io.cairn.agent.channel.ChannelBuffer;
+import io.cairn.agent.task.InheritedStates;
+import io.cairn.agent.task.LostWork;
 import io.cairn.agent.task.TaskIdentity;
 import io.cairn.agent.task.exchange.ElementReader;
 import io.cairn.agent.task.exchange.Elements;
@@ -48,17 +50,16 @@ final class BareBacklog {
   void restore(BareOperator opened) throws Exception {
     List<List<byte[]>> batches = decode(InFlightRecords.of(state));
     BareInFlight offered = opened.inFlight().orElse(null);
-    String consent = identity.node().id() + "/" + BareInFlight.CONSENT;
+    String id = identity.node().id();
     if (offered != null) {
       // An agent of an earlier release would ignore the messages in a snapshot.
       enabled = offered.isEnabled() && identity.spec().formatLevel() >= SinceLevel.BARE_IN_FLIGHT;
       operator = enabled || !batches.isEmpty() ? offered : null;
       offered.restore(batches);
-    } else if (!batches.isEmpty() && !identity.spec().inherited().dropped().contains(consent)) {
+    } else if (!batches.isEmpty() && !identity.spec().inherited().mayLose(id)) {
       throw new IncompatibleStateException(
-          "the checkpoint has unfinished work: in-flight records, which this version of the job"
-              + " cannot read; start from a savepoint, or lose them with --drop-state "
-              + consent);
+          new LostWork("in-flight records that this version cannot read", "start from a savepoint")
+              .refusal(id + InheritedStates.UNFINISHED));
     }
     InFlightRecords.keep(List.of(), state);
   }

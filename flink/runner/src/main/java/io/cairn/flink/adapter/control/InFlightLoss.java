@@ -47,7 +47,7 @@ public final class InFlightLoss {
       for (int i = 0; i < job.parallelism(chain); i++) {
         try (StoredJob.Task task = job.open(chain, i)) {
           if (hasRecords(task)) {
-            requireConsent(context, chain, "the job no longer has that chain");
+            requireConsent(context, chain, "the job no longer has their chain");
             break;
           }
         }
@@ -81,9 +81,10 @@ public final class InFlightLoss {
     Set<String> dropped = context.droppedStates();
     if (!dropped.contains(ofJob) && !dropped.contains(chainId + "/" + BareInFlight.CONSENT)) {
       throw new JobDefinitionException(
-          ("the checkpoint has unfinished work: in-flight records for %s, but %s; run the old"
-                  + " version and take a savepoint, or lose them with --drop-state %s")
-              .formatted(chainId, why, ofJob));
+          ("unfinished work would be lost: in-flight records, because %s; accept that with"
+                  + " --drop-state %s, or take a savepoint of the old version, so that %s finishes"
+                  + " them")
+              .formatted(why, ofJob, chainId));
     }
     log.warn("in-flight records for {} are dropped as requested, because {}", chainId, why);
   }

@@ -116,7 +116,7 @@ final class InFlight implements BareInFlight {
     }
     return records.isEmpty()
         ? Optional.empty()
-        : Optional.of("its first operator or its partitioning has changed");
+        : Optional.of("their receiver or their partitioning has changed");
   }
 
   void closed() {
