@@ -152,6 +152,7 @@ final class HeapWatch implements AutoCloseable {
                   });
               if (fatal) {
                 lastWords.run();
+                Runtime.getRuntime().halt(ExitCode.NEEDS_RESTART);
               }
             });
     trials.start();
@@ -171,8 +172,8 @@ final class HeapWatch implements AutoCloseable {
 
   private void repeat(Runnable step) {
     while (!closed && !fatal) {
-      step.run();
       pause();
+      step.run();
     }
   }
 
@@ -194,16 +195,17 @@ final class HeapWatch implements AutoCloseable {
     pausedMillis = heap.pausedMillis();
     boolean trying = trialPercent > 0;
     int looks = exhaustedLooks;
+    int thrashed = looksIn(pausedMillis - pausedBefore);
     if (heap.isFree(RECOVERED_PERCENT) || (awaitsTrial && !trying && trialPassed)) {
       looks = 0;
       fullLooks = 0;
       awaitsTrial = false;
     } else if (trying) {
       // A trial is also slow on a busy machine, but then the time does not go to the collectors.
-      looks += pausedMillis - pausedBefore >= LOOK_MILLIS * THRASHING_PERCENT / 100 ? 1 : 0;
+      looks += thrashed;
     } else {
-      looks += awaitsTrial || ranOut.get() ? 1 : 0;
-      awaitsTrial = looks > 0 || ++fullLooks >= FULL_LOOKS;
+      looks += awaitsTrial || ranOut.get() ? Math.max(1, thrashed) : 0;
+      awaitsTrial = looks > 0 || thrashed > 0 || ++fullLooks >= FULL_LOOKS;
       if (awaitsTrial) {
         trialPercent = looks > 0 ? RECOVERED_PERCENT : LEAST_PERCENT;
       }
@@ -213,6 +215,16 @@ final class HeapWatch implements AutoCloseable {
     if (looks >= EXHAUSTED_LOOKS) {
       fatal = true;
     }
+  }
+
+  /**
+   * Returns for how many looks a time of collections counts. Collections that follow each other let
+   * this thread run only rarely. But a single long one, as on a large heap, must not decide.
+   */
+  private static int looksIn(long paused) {
+    return paused < LOOK_MILLIS * THRASHING_PERCENT / 100
+        ? 0
+        : (int) Math.min(EXHAUSTED_LOOKS / 2, Math.max(1, paused / LOOK_MILLIS));
   }
 
   /** Notes that a task has run out of memory. The heap counts as exhausted until it shows room. */

@@ -98,4 +98,14 @@ final class HeapWatchTest {
     }
     assertEquals(fatal, heap.isFatal());
   }
+
+  @Test
+  void collectionsThatLeaveTheWatchFewTurnsCountByTheirTime() {
+    for (int turn = 0; turn < 3; turn++) {
+      assertFalse(heap.isFatal());
+      pausedMillis += 20_000;
+      heap.look();
+    }
+    assertTrue(heap.isFatal());
+  }
 }
