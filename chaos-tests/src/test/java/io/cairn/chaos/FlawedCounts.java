@@ -26,6 +26,9 @@ public final class FlawedCounts implements Job {
   /** The versions that throw or hang begin to do so when this file exists. */
   static final String TRIGGER = "trigger";
 
+  /** The version without a flaw fails while this file exists. */
+  static final String RETIRED = "retired";
+
   @Override
   public void define(JobBuilder job, JobArguments arguments) {
     String flaw = arguments.text("flaw");
@@ -73,6 +76,9 @@ public final class FlawedCounts implements Job {
     public void process(Long key, Long number, Output<String> out) throws Exception {
       if (flaw.equals("throws") && Files.exists(trigger)) {
         throw new IllegalStateException("this version cannot go on");
+      }
+      if (flaw.equals("none") && Files.exists(trigger.resolveSibling(RETIRED))) {
+        throw new IllegalStateException("this version is retired");
       }
       if (flaw.equals("hangs") && Files.exists(trigger)) {
         new CountDownLatch(1).await();

@@ -104,15 +104,39 @@ abstract class JobRollbackScenario extends SharedClusterScenario {
     job().await("the cut is old", now -> now.lastCompleted() > cut + 4);
     assertSays(
         cairnLine(0, "job versions flawed"), "job-" + job().id() + "/" + cut, "only the cut");
+    stayWithTheVersionThatRuns();
     archiveOutput();
 
     assertSays(
         cairnLine(0, "job rollback flawed --yes"),
         "roll back to version 5 and its cut, checkpoint " + cut,
         "cannot be reversed",
-        "committed again by out");
+        "committed again by out",
+        "'cairn job rollback flawed --to 6 --to-cut' returns");
+    assertSays(cairnLine(0, "job rollback flawed --to 6 --to-cut --yes"), "committed again by out");
+    assertEquals("miscounts", job().client().definition().arguments().get("flaw"));
+    job().client().cancel();
+    assertSays(cairnLine(0, "job rollback flawed --to 7 --to-cut --yes"), "--to 8 --to-cut");
     long resumed = job().info().lastCompleted();
     job().await("it takes checkpoints", now -> now.lastCompleted() > resumed);
+  }
+
+  /** Neither a withdrawal, nor a command that comes too late, nor a failed return goes back. */
+  private void stayWithTheVersionThatRuns() throws Exception {
+    upgrade("hangs --drop-state count/sum --no-wait");
+    assertSays(cairnLine(0, "job rollback flawed --yes"), "gave up upgrade");
+    assertSays(cairnLine(0, "job rollback flawed --yes"), "still has version 6");
+
+    Path retired = Files.createFile(directory.resolve(FlawedCounts.RETIRED));
+    assertSays(cairnLine(1, "job rollback flawed --to 5 --yes"), "goes on as before", "is retired");
+    Files.delete(retired);
+    long before = job().info().lastCompleted();
+    job().await("it takes checkpoints", now -> now.lastCompleted() > before);
+    List<String> lines = lines();
+    assertEquals(
+        lines.size(),
+        lines.stream().map(line -> line.split(",", 2)[0]).distinct().count(),
+        "nothing is repeated so far");
   }
 
   @CanIgnoreReturnValue
