@@ -100,6 +100,10 @@ final class Rollbacks {
     if (job.status().isEnded() && world.chance(0.3)) {
       return new CheckpointsDeleted(request, job.id(), CheckpointId.NONE, world.chance(0.5));
     }
+    if (job.versions().returning() != null && world.chance(0.15)) {
+      return new Event.SettingsChanged(
+          request, job.id(), "ada", 0, new TreeMap<>(Map.of(Setting.ROLLBACK_WINDOW_MILLIS, 0L)));
+    }
     // The simulated agents report no counters, so these two stand for the leader's conclusions.
     if (job.versions().starting() != null) {
       return new VersionEvent.OperatorsTried(

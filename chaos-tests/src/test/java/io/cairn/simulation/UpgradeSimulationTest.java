@@ -56,14 +56,19 @@ class UpgradeSimulationTest {
       return Set.of();
     }
 
+    /** Always continues from the newest checkpoint. */
+    public static CheckpointId newest(JobState job) {
+      return job.newestCompleted();
+    }
+
     /** Finds no return to a cut. */
     public static CutReturn forward(JobVersions versions) {
       return null;
     }
 
-    /** Keeps no checkpoint for a rollback. */
-    public static boolean released(ClusterState state, JobState job, CheckpointId checkpoint) {
-      return job.versions().inProgress() != null;
+    /** Forgets the checkpoint at which a version was left. */
+    public static CheckpointId forgotten(Upgrade upgrade) {
+      return CheckpointId.NONE;
     }
 
     /** Takes an upgrade that has not begun its cut for one that has. */
@@ -151,20 +156,23 @@ class UpgradeSimulationTest {
 
   @Test
   @Tag("simulator")
-  void aReturnThatDiscardsOutputWhichItsFailureNeeds() throws Exception {
+  void aReturnThatRestoresTodaysState() throws Exception {
     mustBeFound(
-        Walk.ROLLBACKS,
-        "which a restart has rolled back",
-        RULES + "RollbackRules",
-        "uncommittedSink",
-        "none");
+        Walk.ROLLBACKS, "restores checkpoint", RULES + "AttemptRules", "continuesFrom", "newest");
   }
 
   @Test
   @Tag("simulator")
   void aReturnThatDeletesTheWayBack() throws Exception {
-    mustBeFound(
-        Walk.ROLLBACKS, "before its return is not kept", RULES + "Retention", "keeps", "released");
+    planted.mustBeFound(
+        Walk.ROLLBACKS,
+        "before its return is not kept",
+        Map.of(
+            RULES + "RollbackRules",
+            MemberSubstitution.relaxed()
+                .method(named("cut"))
+                .replaceWith(wrong("forgotten"))
+                .on(named("returned"))));
   }
 
   @Test

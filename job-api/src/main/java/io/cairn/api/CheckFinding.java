@@ -33,7 +33,9 @@ public record CheckFinding(Kind kind, String text, String consent) {
     /**
      * The new version cannot take over some unfinished work, which the old one finishes at its cut.
      */
-    NEEDS_CUT
+    NEEDS_CUT,
+    /** A sink may fail on output that it gets again. Only a return to a cut shows this. */
+    REFUSES_REPEATS
   }
 
   /** Checks that nothing is null. */

@@ -74,4 +74,12 @@ public interface Sink<T> {
    * commit.
    */
   default void close() throws Exception {}
+
+  /**
+   * Asks the sink not to abort the transactions that {@code restore} does not name. It is called
+   * before {@code open} if the job has returned to an old checkpoint while a later one was not
+   * committed. The job needs that one if the rollback fails or is undone. A sink whose open
+   * transactions block new ones cannot comply.
+   */
+  default void keepLaterTransactions() {}
 }

@@ -52,7 +52,7 @@ record TableChecks(Session session, Columns columns) {
         switch (session.dialect()) {
           case POSTGRESQL -> postgresFindsIndex(list);
           case MARIADB -> isView() || mariaDbIndexes().stream().anyMatch(names::containsAll);
-          case H2 -> h2Indexes().stream().anyMatch(names::containsAll);
+          case H2 -> reportedIndexes().stream().anyMatch(names::containsAll);
           default -> true;
         };
     if (!unique) {
@@ -61,6 +61,38 @@ record TableChecks(Session session, Columns columns) {
                   + " index as the key, or run: alter table %s add unique (%s)")
               .formatted(session.login(), columns.table(), names, columns.table(), list));
     }
+  }
+
+  /**
+   * Returns the unique keys whose values all come from these components, as far as the database
+   * tells. A key with a generated column takes the same row twice.
+   */
+  List<Set<String>> uniqueKeysWithin(List<String> components) {
+    Set<String> written = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    components.forEach(name -> written.add(columns.of(name).name()));
+    try {
+      List<Set<String>> keys =
+          switch (session.dialect()) {
+            case POSTGRESQL -> postgresIndexes();
+            case MARIADB -> mariaDbIndexes();
+            default -> reportedIndexes();
+          };
+      return keys.stream().filter(written::containsAll).toList();
+    } catch (SQLException untold) {
+      return List.of(); // The keys only serve a warning, which must not fail a check.
+    }
+  }
+
+  private List<Set<String>> postgresIndexes() throws SQLException {
+    return session
+        .query(
+            "select string_agg(a.attname, chr(10)) from pg_index i join pg_attribute a"
+                + " on a.attrelid = i.indrelid and a.attnum = any (i.indkey)"
+                + " where i.indrelid = ?::regclass and i.indisunique group by i.indexrelid",
+            columns.table())
+        .stream()
+        .map(index -> index.lines().collect(Collectors.toSet()))
+        .toList();
   }
 
   /**
@@ -99,7 +131,7 @@ record TableChecks(Session session, Columns columns) {
     }
   }
 
-  private List<Set<String>> h2Indexes() throws SQLException {
+  private List<Set<String>> reportedIndexes() throws SQLException {
     try (ResultSet found =
         session
             .connection()

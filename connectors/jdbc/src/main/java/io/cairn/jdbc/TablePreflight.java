@@ -1,9 +1,11 @@
 package io.cairn.jdbc;
 
+import io.cairn.api.CheckFinding;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Checks that a sink could write its rows, without writing any. It makes the checks that precede a
@@ -24,16 +26,30 @@ final class TablePreflight {
    * @throws IOException if the database cannot be reached
    * @throws IllegalStateException if the database or the table does not accept the job's rows
    */
-  static void run(Login login, Writing writing) throws Exception {
+  static void run(Login login, Writing writing, Consumer<CheckFinding> findings) throws Exception {
     try (Connection connection = login.connect()) {
       Session session = Session.on(login, connection, !writing.keys().isEmpty());
       try {
         session.begin();
-        new Target(session, writing).close();
+        Target target = new Target(session, writing);
+        target.close();
         if (session.dialect() == Dialect.POSTGRESQL && writing.table().isEmpty()) {
           requireValidStatement(connection, writing);
         } else if (session.dialect() == Dialect.POSTGRESQL) {
           requireInsertPrivilege(session, writing.table());
+        }
+        Columns columns = target.columns();
+        if (columns != null && writing.keys().isEmpty()) {
+          for (Set<String> key :
+              new TableChecks(session, columns).uniqueKeysWithin(writing.components())) {
+            findings.accept(
+                new CheckFinding(
+                    CheckFinding.Kind.REFUSES_REPEATS,
+                    ("table %s has the unique key %s, and refuses rows that are inserted again;"
+                            + " they count as bad records unless you delete them first")
+                        .formatted(writing.table(), key),
+                    ""));
+          }
         }
       } finally {
         connection.rollback();

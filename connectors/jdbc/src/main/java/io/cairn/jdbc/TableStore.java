@@ -65,7 +65,7 @@ final class TableStore implements OutboxStore<Row>, Preflight {
 
   @Override
   public void preflight(TaskContext context) throws Exception {
-    TablePreflight.run(login, writing);
+    TablePreflight.run(login, writing, context::report);
   }
 
   @Override

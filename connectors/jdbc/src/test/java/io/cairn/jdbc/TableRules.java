@@ -112,6 +112,19 @@ abstract class TableRules {
   }
 
   @Test
+  void thePreflightCheckWarnsOfAUniqueKeyOnlyIfItRefusesARepeatedRow() throws Exception {
+    tables()
+        .execute(
+            "create table keyed_notes (id int primary key, body varchar(20))",
+            "create table numbered_notes (other int unique, id int, body varchar(20))");
+    assertSays(
+        Tables.findings(database().insert(Note.class, "keyed_notes")).toString(),
+        "has the unique key");
+    assertEquals(List.of(), Tables.findings(database().insert(Note.class, "numbered_notes")));
+    assertEquals(List.of(), Tables.findings(database().upsert(Note.class, "keyed_notes", "id")));
+  }
+
+  @Test
   void thePreflightCheckFindsAMissingTableColumnOrIndex() throws Exception {
     tables()
         .execute(

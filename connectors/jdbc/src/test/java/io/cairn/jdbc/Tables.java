@@ -9,6 +9,7 @@ import io.cairn.api.Preflight;
 import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
 import io.cairn.api.Sink;
+import io.cairn.api.TaskContext;
 import io.cairn.api.generator.GeneratorSource;
 import io.cairn.api.outbox.RefusedRecordsException;
 import io.cairn.api.outbox.RefusedRecordsException.Refusal;
@@ -16,6 +17,8 @@ import io.cairn.local.LocalJob;
 import io.cairn.testing.FakeTaskContext;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -114,6 +117,25 @@ record Tables(String url) {
   /** Runs a sink's preflight check. */
   static void preflight(Supplier<? extends Sink<?>> sink) throws Exception {
     ((Preflight) sink.get()).preflight(new FakeTaskContext());
+  }
+
+  /** Returns what the check of a sink reports. */
+  static List<Object> findings(Supplier<? extends Sink<?>> sink) throws Exception {
+    List<Object> found = new ArrayList<>();
+    TaskContext fake = new FakeTaskContext();
+    InvocationHandler noting =
+        (proxy, method, arguments) ->
+            method.getName().equals("report")
+                ? found.add(arguments[0])
+                : method.invoke(fake, arguments);
+    ((Preflight) sink.get())
+        .preflight(
+            (TaskContext)
+                Proxy.newProxyInstance(
+                    TaskContext.class.getClassLoader(),
+                    new Class<?>[] {TaskContext.class},
+                    noting));
+    return found;
   }
 
   static String preflightFailure(Supplier<? extends Sink<?>> sink) {

@@ -77,6 +77,7 @@ public final class TransactionalFileSink<T>
   private IntPredicate standsFor = instance -> false;
   private long attempt;
   private long sequence;
+  private boolean keepsLater;
   private @Nullable BlobStore store;
   private @Nullable TaskContext context;
   private List<String> older = List.of();
@@ -217,6 +218,11 @@ public final class TransactionalFileSink<T>
   }
 
   @Override
+  public void keepLaterTransactions() {
+    keepsLater = true;
+  }
+
+  @Override
   public void restore(List<byte[]> prepared) throws IOException {
     Set<String> named = new HashSet<>();
     for (byte[] transaction : prepared) {
@@ -224,7 +230,7 @@ public final class TransactionalFileSink<T>
       names(transaction).forEach(file -> named.add(CommitMarks.nameOf(file)));
     }
     for (BlobInfo left : opened().list(PENDING)) {
-      if (!named.contains(left.name()) && isOfOlderAttempt(left.name())) {
+      if (!keepsLater && !named.contains(left.name()) && isOfOlderAttempt(left.name())) {
         opened().delete(left.path());
       }
     }

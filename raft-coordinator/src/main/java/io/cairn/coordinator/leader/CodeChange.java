@@ -97,7 +97,9 @@ public record CodeChange(
     Set<String> losing = operatorsOf(dropped);
     losing.removeIf(operator -> dropped.contains(operator + UpgradeRequest.UNFINISHED));
     // An upgrade does not switch over before the sinks that it drops have committed.
-    boolean committed = job.versions().starting() != null || isCommittedByOthers(job, writer, cut);
+    boolean committed =
+        (job.versions().starting() != null && job.id().equals(writer.id()))
+            || isCommittedByOthers(job, writer, cut);
     List<FormerTask> tasks = searches ? tasksOf(writer, cut, committed) : List.of();
     return new CodeChange(
         true,

@@ -74,6 +74,7 @@ public record JobCheck(
     RestoreOrigin origin = job == null || cut != null ? null : job.savepoints().origin();
     CutReturn back = job == null ? null : job.versions().returning();
     origin = back == null ? origin : back.origin();
+    without.addAll(job == null ? List.of() : job.versions().droppedOnProbation());
     if (origin != null) {
       job = state.job(origin.job());
       cut = job == null ? null : job.checkpoint(origin.savepoint());

@@ -170,9 +170,18 @@ final class TaskRestores {
         .addAllDroppedStates(origin.droppedStates())
         .setRestoreRoot(
             info == null ? StorePaths.job(source.id()) : StorePaths.checkpoint(source.id(), cut));
-    addRollback(deploy, job, source, cut, origin.dropped(), tasks);
+    SortedSet<String> dropped = new TreeSet<>(job.versions().droppedOnProbation());
+    deploy.addAllDroppedStates(dropped.stream().filter(RestoreWish::isState).toList());
+    addRollback(
+        deploy,
+        job,
+        source,
+        cut,
+        job.versions().starting() == null ? origin.dropped() : dropped,
+        tasks);
+    dropped.addAll(origin.dropped());
     return new TaskRestores(job, source.graphOf(cut), task -> handle(cut, task))
-        .addShare(deploy, tasks, origin.dropped());
+        .addShare(deploy, tasks, dropped);
   }
 
   /**

@@ -12,11 +12,11 @@ import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.Checkpoints;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.CutReturn;
 import io.cairn.coordinator.checkpoint.state.History;
 import io.cairn.coordinator.checkpoint.state.JobCounters;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import java.util.EnumMap;
@@ -89,8 +89,8 @@ final class JobInvariants {
       checkGrowth(old, job);
       SalvageInvariants.check(old, job);
       upgrades.check(state, event, old, job);
-      // A job that was created for a return to a cut fails with that return, in any status.
-      CutReturn back = old.versions().returning();
+      // A job that was created for a rollback fails with that rollback, in any status.
+      Upgrade back = old.versions().starting();
       if (back == null || !back.wasEnded() || job.status() != JobStatus.FAILED) {
         checkStatus(old, job);
       }

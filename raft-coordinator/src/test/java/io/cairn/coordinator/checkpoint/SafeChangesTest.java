@@ -29,6 +29,7 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -166,6 +167,21 @@ class SafeChangesTest extends VersionsFixture {
     assertEquals(JobStatus.FAILED, scenario.state().existing(NEXT).status());
     assertTrue(scenario.state().existing(NEXT).spec().hasCodeOf(NEW));
     assertTrue(NameHistory.of(scenario.state(), "job").matches(JOB, new CheckpointId(4)));
+  }
+
+  @Test
+  void aFailedRollbackOfAnEndedJobLeavesNoConsentToItsDropsBehind() {
+    cancel();
+    scenario.then(
+        new Event.SubmitJob(
+            "back",
+            OLD,
+            RestoreWish.continuing(List.of("count")).withStep(new VersionStep(1, false))));
+    assertEquals(List.of("count"), scenario.state().existing(NEXT).versions().droppedOnProbation());
+    withdraw(NEXT, 1);
+    assertEquals(history(1), history(2));
+    scenario.then(new Event.SubmitJob("again", NEW, RestoreWish.continuing(List.of())));
+    assertEquals(Set.of(), scenario.state().existing(new JobId(3)).savepoints().origin().dropped());
   }
 
   @Test

@@ -219,8 +219,8 @@ class SchemaDecodingTest {
             .withStateUnfit(true)
             .withRequestedElapsedMillis(3)
             .withToCut(
-                new CutReturn(
-                    new RestoreOrigin(job.id(), new CheckpointId(1), names, false), true, true));
+                new CutReturn(new RestoreOrigin(job.id(), new CheckpointId(1), names, false), true))
+            .withWasEnded(true);
     return job.withVersions(
         job.versions()
             .continuing(Attempt.NONE)

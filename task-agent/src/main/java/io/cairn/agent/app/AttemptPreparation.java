@@ -124,7 +124,8 @@ final class AttemptPreparation {
             Set.copyOf(deploy.getDroppedStatesList()),
             deploy.getTransactionsCommitted(),
             wholeJob(code.definition().plan().keyGroups()),
-            deploy.getChange().getRollback()),
+            deploy.getChange().getRollback(),
+            deploy.getKeepLaterTransactions()),
         FormatLevel.told(deploy.getFormatLevel()),
         badRecordPolicies());
   }

@@ -456,7 +456,7 @@ final class MachineFactory {
       }
       return new Made(
           new SinkTaskCode<>(
-              sink.code(),
+              () -> task.spec().inherited().instruct(sink.code().get()),
               context,
               context.store().operatorState(),
               task.spec().restoredCheckpoint(),

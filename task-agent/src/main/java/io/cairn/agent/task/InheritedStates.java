@@ -1,6 +1,7 @@
 package io.cairn.agent.task;
 
 import io.cairn.api.CheckFinding;
+import io.cairn.api.Sink;
 import io.cairn.api.bare.StoredJob;
 import io.cairn.storage.entries.ListSchemas;
 import io.cairn.storage.entries.OperatorStateNames;
@@ -29,13 +30,15 @@ import java.util.regex.Pattern;
  *     may use them.
  * @param rollback whether the code is a previous version. The command has then dropped states by
  *     itself, which is no consent to a loss of records.
+ * @param keepsLater whether sinks are to keep the transactions of later checkpoints
  */
 public record InheritedStates(
     boolean checked,
     Set<String> dropped,
     boolean committed,
     Optional<StoredJob> wholeJob,
-    boolean rollback) {
+    boolean rollback,
+    boolean keepsLater) {
 
   /** Follows an operator's id in {@link #dropped} to say that its unfinished work may be lost. */
   public static final String UNFINISHED = "/cairn.unfinished";
@@ -53,17 +56,17 @@ public record InheritedStates(
 
   /** Creates the rules for a job whose tasks see only their own snapshots. */
   public InheritedStates(boolean checked, Set<String> dropped, boolean committed) {
-    this(checked, dropped, committed, Optional.empty(), false);
+    this(checked, dropped, committed, Optional.empty(), false, false);
   }
 
   /** Returns a copy with the snapshots of all old tasks. */
   public InheritedStates with(StoredJob all) {
-    return new InheritedStates(checked, dropped, committed, Optional.of(all), rollback);
+    return new InheritedStates(checked, dropped, committed, Optional.of(all), rollback, keepsLater);
   }
 
   /** Returns a copy that says whether the code is a previous version. */
   public InheritedStates inRollback(boolean returns) {
-    return new InheritedStates(checked, dropped, committed, wholeJob, returns);
+    return new InheritedStates(checked, dropped, committed, wholeJob, returns, keepsLater);
   }
 
   /** Copies the set. */
@@ -98,6 +101,14 @@ public record InheritedStates(
       }
     }
     return messages;
+  }
+
+  /** Tells a new sink which transactions it must keep, and returns it. */
+  public <T> Sink<T> instruct(Sink<T> sink) {
+    if (keepsLater) {
+      sink.keepLaterTransactions();
+    }
+    return sink;
   }
 
   /** Returns whether the user accepts the loss of an operator's unfinished work. */

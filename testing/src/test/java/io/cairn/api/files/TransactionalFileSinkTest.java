@@ -66,6 +66,23 @@ class TransactionalFileSinkTest {
   }
 
   @Test
+  void aReturnToACutThatFailsHasKeptTheUncommittedFilesOfTheNewestCheckpoint() throws Exception {
+    byte[] newest;
+    try (TransactionalFileSink<String> sink = open(0, 1)) {
+      sink.write("a");
+      newest = sink.prepare(9).orElseThrow();
+    }
+    try (TransactionalFileSink<String> sink = open(0, 2)) {
+      sink.keepLaterTransactions();
+      sink.restore(List.of());
+    }
+    try (TransactionalFileSink<String> sink = open(0, 3)) {
+      sink.restore(List.of(newest));
+    }
+    assertEquals(List.of("a"), committed());
+  }
+
+  @Test
   void aCommitMayComeTwice() throws Exception {
     try (TransactionalFileSink<String> sink = open(0, 1)) {
       sink.write("a");

@@ -93,12 +93,18 @@ final class ChangeSteps {
   }
 
   void submit(JobRequest request, ObjectNode result) throws InterruptedException {
+    long jobId = beginSubmission(request, result);
+    if (options.waits()) {
+      awaitStart(jobId, 0);
+    }
+  }
+
+  /** Submits a job, and returns its id. */
+  long beginSubmission(JobRequest request, ObjectNode result) throws InterruptedException {
     Accepted.Job answer = client.submit(request);
     warn(answer.warnings(), result);
     result.put("jobId", answer.jobId());
-    if (options.waits()) {
-      awaitStart(answer.jobId(), 0);
-    }
+    return answer.jobId();
   }
 
   /** Waits until a job runs, or says what it waits for. Its restarts so far do not count. */

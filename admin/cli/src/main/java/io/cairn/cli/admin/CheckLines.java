@@ -25,6 +25,8 @@ final class CheckLines {
           "one-way",
           "NEEDS_CUT",
           "needs cut",
+          "REFUSES_REPEATS",
+          "may fail",
           "WRITES_AT_ONCE",
           "not held");
 

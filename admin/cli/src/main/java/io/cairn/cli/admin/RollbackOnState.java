@@ -206,10 +206,14 @@ final class RollbackOnState {
       cut.run(job.id(), blocked.get() + "; --keep-state waits longer");
       return;
     }
-    JobInfo after = steps.watch().upgraded(job.id(), id);
+    follow(job.id(), id);
+  }
+
+  private void follow(long jobId, long id) throws InterruptedException {
+    JobInfo after = steps.watch().upgraded(jobId, id);
     JobInfo.Upgrade ended = after.upgrade();
     if (ended != null && ended.id() == id && ended.stateUnfit()) {
-      offerCut(job.id(), "the rollback on today's state was given up: " + ended.reason());
+      offerCut(jobId, "the rollback on today's state was given up: " + ended.reason());
       return;
     }
     steps.report(after, id, result);
@@ -217,30 +221,31 @@ final class RollbackOnState {
   }
 
   private void submit(JobRequest request) throws InterruptedException {
-    try {
-      steps.submit(request, result);
-    } catch (CliException e) {
-      JobInfo failed = steps.client().job(result.path("jobId").asLong()).info();
-      if (to.sinkFailure(failed, 0).isEmpty() && !failed.reason().contains("unfinished work")) {
-        throw e;
-      }
-      offerCut(failed.id(), "the previous version fails on today's state: " + failed.reason());
+    long jobId = steps.beginSubmission(request, result);
+    if (!options.waits()) {
       return;
     }
-    if (options.waits()) {
-      requireDelivery(steps.client().job(result.path("jobId").asLong()).info());
+    JobInfo.Upgrade probation = steps.client().job(jobId).info().upgrade();
+    if (probation == null) {
+      steps.awaitStart(jobId, 0);
+    } else {
+      follow(jobId, probation.id());
     }
   }
 
-  /** A sink that fails this late may fail on new output, so the cut is only named. */
+  /** The cut helps only a sink that has failed on the output which the later version has left. */
   private void requireDelivery(JobInfo back) throws InterruptedException {
-    Optional<String> failure = to.deliveryFailure(back);
-    if (failure.isPresent()) {
-      throw new CliException(
-          ExitCode.FAILED,
-          "%s has the code of version %d again, but %s%s"
-              .formatted(job.name(), to.version().version(), failure.get(), adviceOnCut()));
+    RollbackTarget.SinkFailure failure = to.deliveryFailure(back, options.checks());
+    if (failure == null) {
+      return;
     }
+    String why =
+        "%s has the code of version %d again, but %s"
+            .formatted(job.name(), to.version().version(), failure.text());
+    if (failure.hadDelivered()) {
+      throw new CliException(ExitCode.FAILED, why);
+    }
+    offerCut(back.id(), why);
   }
 
   private void offerCut(long jobId, String why) throws InterruptedException {

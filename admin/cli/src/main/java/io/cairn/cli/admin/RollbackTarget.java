@@ -26,7 +26,13 @@ import org.jspecify.annotations.Nullable;
 /** The job and the version of a rollback, with the steps that both ways back have in common. */
 final class RollbackTarget {
   /** How long the sinks get to deliver the first output of the version that has returned. */
-  private static final Duration DELIVERY = Duration.ofSeconds(5);
+  private static final Duration DELIVERY = Duration.ofSeconds(30);
+
+  /** The same time, if a server may be down. */
+  private static final Duration UNLIKELY_DELIVERY = Duration.ofSeconds(3);
+
+  /** How a sink has failed, and whether it had delivered the restored output before. */
+  record SinkFailure(String text, boolean hadDelivered) {}
 
   private final ChangeSteps steps;
   private final JobInfo job;
@@ -132,33 +138,54 @@ final class RollbackTarget {
 
   /**
    * Watches the sinks of a job that has just been rolled back. They deliver only after the
-   * probation. Returns the failure of one of them, if there is any.
+   * probation. Returns the failure of one of them, or null.
+   *
+   * @param checked whether the check has had to reach their servers
    */
-  Optional<String> deliveryFailure(JobInfo back) throws InterruptedException {
+  @Nullable SinkFailure deliveryFailure(JobInfo back, boolean checked) throws InterruptedException {
     JobClient client = steps.client().job(back.id());
-    long first = Math.max(1, back.lastCompleted());
+    Map<String, Long> committed = new TreeMap<>();
     JobInfo now =
         steps
             .watch()
             .atMost(
                 back.id(),
-                DELIVERY,
-                seen ->
-                    seen.hasEnded()
-                        || sinkFailure(seen, back.attempt()).isPresent()
-                        || client.versions().committed().values().stream()
-                            .allMatch(id -> id >= first));
-    return sinkFailure(now, back.attempt());
+                checked && !outage ? DELIVERY : UNLIKELY_DELIVERY,
+                seen -> {
+                  client
+                      .versions()
+                      .committed()
+                      .forEach((sink, id) -> committed.merge(sink, id, Math::max));
+                  return seen.hasEnded()
+                      || sinkFailure(seen, back.attempt()).isPresent()
+                      || committed.values().stream().allMatch(id -> id >= back.lastCompleted());
+                });
+    FailureInfo failure = sinkFailure(now, back.attempt()).orElse(null);
+    if (failure != null) {
+      return new SinkFailure(
+          failure.operator() + " failed: " + failure.reason(),
+          committed.getOrDefault(failure.operator(), 0L) > 0);
+    }
+    committed.values().removeIf(id -> id >= back.lastCompleted());
+    steps.say(
+        committed.keySet().stream()
+            .map(
+                sink ->
+                    sink
+                        + " has not delivered its output yet; see 'cairn job show "
+                        + job.name()
+                        + "'")
+            .toList());
+    return null;
   }
 
   /** Returns how a sink of the previous version has failed in this attempt or a later one. */
-  Optional<String> sinkFailure(JobInfo now, long attempt) {
+  private Optional<FailureInfo> sinkFailure(JobInfo now, long attempt) {
     return now.failures().stream()
         .filter(
             each ->
                 version.sinks().contains(each.operator())
                     && each.occurrences().get(0).attempt() >= attempt)
-        .map(FailureInfo::reason)
         .findFirst();
   }
 }

@@ -14,7 +14,6 @@ import io.cairn.process.ExitCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -134,11 +133,11 @@ final class RollbackToCut {
     JobInfo back = steps.watch().upgraded(begun.id(), upgrade.id());
     steps.report(back, upgrade.id(), result);
     String undo = wayBack(back);
-    Optional<String> failure = to.deliveryFailure(back);
-    if (failure.isPresent()) {
+    RollbackTarget.SinkFailure failure = to.deliveryFailure(back, options.checks());
+    if (failure != null) {
       throw new CliException(
           ExitCode.FAILED,
-          "%s has returned to the cut, but %s; %s".formatted(back.name(), failure.get(), undo));
+          "%s has returned to the cut, but %s; %s".formatted(back.name(), failure.text(), undo));
     }
     steps.say(List.of(undo));
   }

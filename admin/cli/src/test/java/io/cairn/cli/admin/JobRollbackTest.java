@@ -146,7 +146,17 @@ class JobRollbackTest {
             + "'failures':[{'operator':'out','reason':'duplicate"
             + " key','occurrences':[{'attempt':1}]}],");
     rollBack(1, "--yes --to-cut");
-    assertHas(said, "but duplicate key; 'cairn job rollback shop --to");
+    assertHas(said, "but out failed: duplicate key; 'cairn job rollback shop --to");
+  }
+
+  @Test
+  void theCutAlsoFollowsARefusalOfTheRestoredOutputThatOutlastsTheProbation() {
+    String late =
+        "'upgrade':{'id':2,'status':'DONE','returnsTo':1},"
+            + "'failures':[{'operator':'out','occurrences':[{'attempt':1}]}],";
+    jobInTurn("", late, late, late, AT_CUT);
+    rollBack(0, "--yes");
+    assertHas(sent("/rollback"), "\"version\":1");
   }
 
   @Test

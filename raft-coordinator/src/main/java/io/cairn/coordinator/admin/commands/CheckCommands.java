@@ -102,6 +102,7 @@ public final class CheckCommands {
                 ask(
                     apply(replica.state(), upgrade),
                     spec,
+                    false,
                     () ->
                         JobCheck.of(
                             replica.state(),
@@ -127,7 +128,10 @@ public final class CheckCommands {
           List<String> lacking = old == null ? List.of() : List.copyOf(old.lacking());
           JobSpec spec = old == null ? back.spec() : old.spec();
           return ask(
-              step, spec, () -> JobCheck.of(step.next(), back.id(), spec.graph(), lacking, false));
+              step,
+              spec,
+              true,
+              () -> JobCheck.of(step.next(), back.id(), spec.graph(), lacking, false));
         });
   }
 
@@ -154,17 +158,18 @@ public final class CheckCommands {
                     List.of(),
                     CodeChange.isRollback(step.next().existing(id))),
             TRIES)
-        .thenApply(answer -> reply(answer, warnings));
+        .thenApply(answer -> reply(answer, warnings, false));
   }
 
   private static Step apply(ClusterState state, Event event) {
     return StateMachine.apply(state, new Batch(0, state.wallMillis(), List.of(event)));
   }
 
-  private CompletableFuture<Reply> ask(Step rehearsal, JobSpec spec, Supplier<JobCheck> check) {
+  private CompletableFuture<Reply> ask(
+      Step rehearsal, JobSpec spec, boolean repeats, Supplier<JobCheck> check) {
     Outcome outcome = rehearsal.outcomes().get(0);
     return outcome instanceof Outcome.Accepted
-        ? askAgent(spec, check, TRIES).thenApply(answer -> reply(answer, List.of()))
+        ? askAgent(spec, check, TRIES).thenApply(answer -> reply(answer, List.of(), repeats))
         : CompletableFuture.completedFuture(Command.reply(outcome, id -> new Accepted()));
   }
 
@@ -178,7 +183,8 @@ public final class CheckCommands {
                     : askAgent(spec, check, tries - 1));
   }
 
-  private static Reply reply(JobPlans.Answer answer, List<String> warnings) {
+  /** Words an answer. {@code repeats} says whether the change commits output again. */
+  private static Reply reply(JobPlans.Answer answer, List<String> warnings, boolean repeats) {
     if (!answer.refusal().isEmpty()) {
       throw ProblemException.of(400, "invalid-job", answer.refusal());
     }
@@ -195,16 +201,17 @@ public final class CheckCommands {
           "an agent of an older release cannot check jobs; upgrade all agents");
     }
     return Reply.ok(
-        new CheckInfo(answer.checks().stream().map(CheckCommands::json).toList(), warnings));
+        new CheckInfo(answer.checks().stream().map(one -> json(one, repeats)).toList(), warnings));
   }
 
-  private static OperatorCheck json(JobCheck.Result found) {
+  private static OperatorCheck json(JobCheck.Result found, boolean repeats) {
     int result = found.result() > 0 && found.result() < RESULTS.size() ? found.result() : 0;
     return new OperatorCheck(
         found.operator(),
         RESULTS.get(result),
         found.detail(),
         found.findings().stream()
+            .filter(one -> repeats || !one.kind().equals("REFUSES_REPEATS"))
             .map(one -> new OperatorCheck.Finding(one.kind(), one.text()))
             .toList());
   }

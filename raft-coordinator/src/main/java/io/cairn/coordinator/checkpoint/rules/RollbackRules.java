@@ -125,7 +125,7 @@ public final class RollbackRules {
     }
     String lack = Slots.lack(state, job, version.spec().graph());
     Upgrade upgrade =
-        Upgrade.requested(state, job, request).withToCut(new CutReturn(origin, false, false));
+        Upgrade.requested(state, job, request).withToCut(new CutReturn(origin, false));
     return lack == null
         ? Verdict.accepted(UpgradeRules.with(state, job, upgrade), job.id().value())
         : Verdict.conflict(state, lack);
@@ -159,9 +159,54 @@ public final class RollbackRules {
       return SubmitRules.full(state);
     }
     JobState job = next.existing(new JobId(next.lastJob()));
-    Upgrade upgrade = Upgrade.requested(next, job, request.withSpec(old));
+    Upgrade upgrade = Upgrade.requested(next, job, request.withSpec(old)).withWasEnded(true);
     return new Verdict(
-        switchOver(next, job, upgrade, new CutReturn(cut, true, false)), started.outcome());
+        switchOver(next, job, upgrade, new CutReturn(cut, false)), started.outcome());
+  }
+
+  /**
+   * Handles a submission that rolls an ended job back on today's state, as {@link #afterEnd} does a
+   * return. What it drops belongs to the upgrade, so a failure leaves no consent behind. Returns
+   * null for every other submission.
+   */
+  static @Nullable Verdict submitted(ClusterState state, Event.SubmitJob event) {
+    RestoreWish wish = event.restore();
+    if (wish == null
+        || wish.job() != null
+        || wish.step().returnsTo() == 0
+        || !state.hasLevel(RuleLevel.SAFE_CHANGES)) {
+      return null;
+    }
+    JobSpec old = event.spec();
+    JobState ended = state.jobNamed(old.name());
+    if (ended == null || ended.spec().hasCodeOf(old) || ended.spec().graph().beginsAgain()) {
+      return null;
+    }
+    JobSpec today = ended.spec().withPolicy(old.policy());
+    RestoreRules.Resolved exact =
+        Continuation.resolve(state, today, RestoreWish.continuing(List.of()));
+    if (exact.origin() == null
+        || RestoreRules.misfit(state, "", today.graph(), old.graph(), wish) != null) {
+      return null;
+    }
+    Verdict started = SubmitRules.start(state, today, exact, ended.versions().history());
+    if (!started.outcome().isAccepted()) {
+      return started;
+    }
+    ClusterState next = started.next();
+    JobState job = next.existing(new JobId(next.lastJob()));
+    UpgradeRequest request =
+        new UpgradeRequest(
+            old,
+            wish.dropped(),
+            new TreeMap<>(),
+            UpgradeRequest.DEFAULT_RETURN_TIMEOUT_MILLIS,
+            "a submission",
+            UpgradeSteps.COMMIT_MILLIS,
+            wish.step());
+    Upgrade upgrade =
+        Upgrade.requested(next, job, WithoutCheckpoints.fitted(job, request)).withWasEnded(true);
+    return new Verdict(UpgradeRules.switchOver(next, job, upgrade), started.outcome());
   }
 
   /**
@@ -192,9 +237,7 @@ public final class RollbackRules {
                 "returns to the cut of version " + upgrade.request().step().returnsTo(),
                 state.wallMillis());
     return UpgradeRules.switchOver(
-        next.with(now),
-        now,
-        upgrade.withToCut(new CutReturn(back.origin(), back.wasEnded(), isUncommitted(job))));
+        next.with(now), now, upgrade.withToCut(new CutReturn(back.origin(), isUncommitted(job))));
   }
 
   /** Records a return whose version has completed a checkpoint, and keeps the way back. */

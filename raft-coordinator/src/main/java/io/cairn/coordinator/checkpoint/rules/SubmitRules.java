@@ -28,6 +28,10 @@ public final class SubmitRules {
     if (refusal != null) {
       return refusal;
     }
+    Verdict rollback = RollbackRules.submitted(state, event);
+    if (rollback != null) {
+      return rollback;
+    }
     RestoreRules.Resolved from =
         event.restore() == null
             ? RestoreRules.Resolved.EMPTY

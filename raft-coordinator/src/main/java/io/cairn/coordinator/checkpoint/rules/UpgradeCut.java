@@ -39,7 +39,10 @@ public final class UpgradeCut {
     boolean safe = state.hasLevel(RuleLevel.SAFE_CHANGES);
     CheckpointState newest = job.checkpoint(job.newestCompleted());
     if (newest == null) {
-      return withoutCheckpoint(job, request);
+      // The agents search what a rollback drops, which they cannot in another cluster's store.
+      boolean searched =
+          safe && request.step().returnsTo() > 0 && job.savepoints().foreign() == null;
+      return searched ? null : withoutCheckpoint(job, request);
     }
     String sink =
         uncommittedSink(

@@ -16,10 +16,12 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.JobVersions;
 import io.cairn.coordinator.checkpoint.state.Outcome;
+import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
 import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -165,17 +167,15 @@ final class UpgradeRules {
       return Retention.subsume(state.with(returned), job.id());
     }
     if (state.hasLevel(RuleLevel.ROLLBACK)) {
+      RestoreOrigin begun = upgrade.wasEnded() ? job.savepoints().origin() : null;
+      JobState writer = begun == null ? job : state.existing(begun.job());
+      CheckpointId cut = begun == null ? upgrade.cut() : begun.savepoint();
       versions =
           versions.with(
               versions
                   .history()
                   .leaving(
-                      state,
-                      upgrade.before(),
-                      job,
-                      upgrade.cut(),
-                      request.step(),
-                      request.dropped()));
+                      state, upgrade.before(), writer, cut, request.step(), request.dropped()));
     }
     ClusterState next = state.with(job.withVersions(versions).withBadRecords(List.of()));
     next = request.settings().isEmpty() ? next : withSettings(next, job, upgrade);
@@ -223,8 +223,7 @@ final class UpgradeRules {
     JobState old = switched ? now.withVersion(upgrade.before()) : now;
     JobVersions versions = old.versions().asRolledBack(upgrade, reason, state.elapsedMillis());
     next = next.with(old.withVersions(versions));
-    CutReturn back = upgrade.toCut();
-    return back != null && back.wasEnded() && !job.status().isEnded()
+    return upgrade.wasEnded() && !job.status().isEnded()
         ? JobRules.end(
             next, next.existing(job.id()), JobStatus.FAILED, "not rolled back: " + reason)
         : JobRules.giveUpIfExhausted(next, job.id());

@@ -10,11 +10,9 @@ import io.cairn.coordinator.checkpoint.value.JobId;
  * checkpoint stays what it is until that version has completed one.
  *
  * @param origin the cut, which this job or an earlier job of its name has taken
- * @param wasEnded whether the job was created for this return, so that it ends if the return fails
  * @param uncommitted whether a sink had not confirmed the newest checkpoint when the job left it
  */
-public record CutReturn(
-    @Field(1) RestoreOrigin origin, @Field(2) boolean wasEnded, @Field(3) boolean uncommitted) {
+public record CutReturn(@Field(1) RestoreOrigin origin, @Field(2) boolean uncommitted) {
 
   /** Returns the cut if this job has taken it, and otherwise NONE. */
   public CheckpointId checkpointOf(JobId job) {
@@ -22,6 +20,6 @@ public record CutReturn(
   }
 
   void addTo(Hash64 hash) {
-    origin.addTo(hash.add("toCut").add(wasEnded).add(uncommitted));
+    origin.addTo(hash.add("toCut").add(uncommitted));
   }
 }

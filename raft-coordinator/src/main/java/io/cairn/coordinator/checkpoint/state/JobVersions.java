@@ -7,6 +7,7 @@ import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.NotStored;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -102,6 +103,12 @@ public record JobVersions(
   /** Returns the upgrade that waits for its first checkpoint, or null if there is none. */
   public @Nullable Upgrade starting() {
     return upgrade != null && upgrade.status() == UpgradeStatus.STARTING ? upgrade : null;
+  }
+
+  /** Returns the operators and states that the version on probation does not get. */
+  public List<String> droppedOnProbation() {
+    Upgrade now = starting();
+    return now == null ? List.of() : now.request().dropped();
   }
 
   /** Returns the return to a cut that is in progress, or null if there is none. */

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param toCut present if the new version starts from an older state, and not from {@code cut}
  * @param stateUnfit whether the upgrade was rolled back because the new version could not take over
  *     the state, or the unfinished work in it
+ * @param wasEnded whether the job was created to roll an ended one back, and ends if that fails
  */
 @Editable
 public record Upgrade(
@@ -44,7 +45,8 @@ public record Upgrade(
     @Field(value = 11, level = RuleLevel.CUT_GIVEN_UP) boolean cutGivenUp,
     @Field(value = 12, level = RuleLevel.SAFE_CHANGES) long requestedElapsedMillis,
     @Field(value = 13, level = RuleLevel.SAFE_CHANGES) @Nullable CutReturn toCut,
-    @Field(value = 14, level = RuleLevel.SAFE_CHANGES) boolean stateUnfit)
+    @Field(value = 14, level = RuleLevel.SAFE_CHANGES) boolean stateUnfit,
+    @Field(value = 15, level = RuleLevel.SAFE_CHANGES) boolean wasEnded)
     implements UpgradeEdit.With {
 
   /**
@@ -79,6 +81,7 @@ public record Upgrade(
         false,
         state.hasLevel(RuleLevel.SAFE_CHANGES) ? state.elapsedMillis() : 0,
         null,
+        false,
         false);
   }
 
@@ -118,8 +121,8 @@ public record Upgrade(
     if (cutGivenUp) {
       hash.add("cutGivenUp");
     }
-    if (requestedElapsedMillis != 0 || stateUnfit) {
-      hash.add("requested").add(requestedElapsedMillis).add(stateUnfit);
+    if (requestedElapsedMillis != 0 || stateUnfit || wasEnded) {
+      hash.add("requested").add(requestedElapsedMillis).add(stateUnfit).add(wasEnded);
     }
     if (toCut != null) {
       toCut.addTo(hash);
