@@ -140,6 +140,10 @@ final class HeapWatch implements AutoCloseable {
   void start(Runnable lastWords) {
     // The first use of a class allocates memory.
     boolean unused = isOfHeap(new OutOfMemoryError()) || tryToAllocate(1);
+    int unusedLooks = looksIn(LOOK_MILLIS);
+    Thread hook = new Thread(() -> {});
+    Runtime.getRuntime().addShutdownHook(hook); // This initializes the class that halts the JVM.
+    Runtime.getRuntime().removeShutdownHook(hook);
     Thread trials = Daemons.of("heap-trial", () -> repeat(this::runTrial));
     Thread watch =
         Daemons.of(
