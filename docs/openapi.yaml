@@ -2408,6 +2408,7 @@ components:
         checkpointing: {$ref: "#/components/schemas/Checkpointing"}
         settings: {$ref: "#/components/schemas/Settings"}
         submitted: {$ref: "#/components/schemas/Settings"}
+        listOwner: {type: string, description: "Who has last set `jobList`. Empty if that is unknown, and absent below format level 14"}
         history:
           type: array
           items:

@@ -93,6 +93,7 @@ class SchemaDecodingTest {
     for (Event event : eventsOfVersions(new JobId(1), Samples.pipeline("job", 1).graph())) {
       read(event);
     }
+    read(new Event.SubmitJob("listed", Samples.sourceOnly("listed"), null, "ci"));
     for (Object record : rareRecords(scripted.state().existing(new JobId(1)))) {
       ByteArrayOutputStream out = new ByteArrayOutputStream();
       SnapshotRecords.write(record, out);
@@ -201,6 +202,7 @@ class SchemaDecodingTest {
             "ended",
             job.id(),
             new CommittedOutput("cluster-1", job.id(), new CheckpointId(1), true)),
+        job.withListOwner("ci"),
         new RequestLog.Answer(1, "key", new Outcome.Ignored("late")),
         new SnapshotRecords.Segments(List.of(), List.of(Samples.segment(1, 1, "lost"))),
         job.withSavepoints(job.savepoints().withStop(postponed)),

@@ -1,8 +1,10 @@
 package io.cairn.admin.answer;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The answer of {@code GET /jobs/{job}/settings}.
@@ -12,13 +14,16 @@ import java.util.Map;
  * @param settings the settings in force, each a {@link Long} or a {@link Boolean}
  * @param submitted the settings with which the job was submitted
  * @param history the changes of this job's settings, newest first
+ * @param listOwner who has put the job on its list. It is empty if that is unknown, and absent
+ *     below format level 14
  */
 public record SettingsInfo(
     long job,
     String checkpointing,
     Map<String, Object> settings,
     Map<String, Object> submitted,
-    List<Change> history) {
+    List<Change> history,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String listOwner) {
 
   /** Returns the settings in force that are numbers, which are all except {@code paused}. */
   public Map<String, Long> numbers() {

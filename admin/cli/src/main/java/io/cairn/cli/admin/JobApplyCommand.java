@@ -13,6 +13,7 @@ import io.cairn.cli.client.ClusterWait;
 import io.cairn.cli.wanted.ApplyOptions;
 import io.cairn.cli.wanted.DeployedJob;
 import io.cairn.cli.wanted.Deployments;
+import io.cairn.cli.wanted.IgnoredJobFiles;
 import io.cairn.cli.wanted.JobFile;
 import io.cairn.cli.wanted.JobList;
 import io.cairn.cli.wanted.LibraryJars;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -77,9 +79,8 @@ final class JobApplyCommand implements Callable<Integer> {
       fallbackValue = "1",
       paramLabel = "LIST",
       description =
-          "Stop, with a savepoint, each job that was applied with --prune before and has no file"
-              + " now. If a cluster has several lists of jobs, give each its own number (default"
-              + " 1).")
+          "Stop, with a savepoint, each job that you have applied with --prune before and that has"
+              + " no file now. If you have several lists, give each its own number (default 1).")
   private @Nullable Integer list;
 
   @Option(
@@ -130,6 +131,9 @@ final class JobApplyCommand implements Callable<Integer> {
       throw new CliException(ExitCode.USAGE, "--fresh cannot be combined with --recover-from");
     }
     URI oldStore = recoverFrom == null ? null : TypedPlace.uri(recoverFrom);
+    if (list != null) {
+      IgnoredJobFiles.refuse(files);
+    }
     List<JobFile> wanted = JobList.read(files, mistake -> failures.add(new Failure("", mistake)));
     if (wanted.isEmpty() && failures.size() == 1) {
       throw failures.get(0).cause();
@@ -146,7 +150,7 @@ final class JobApplyCommand implements Callable<Integer> {
       }
     }
     for (JobFile file : going) {
-      boolean unused = attempt(file.name(), () -> apply(jobs, file));
+      boolean unused = attempt(file.name(), () -> applyAndAdopt(jobs, file));
     }
     if (failures.size() == 1
         && wanted.size() == 1
@@ -170,7 +174,7 @@ final class JobApplyCommand implements Callable<Integer> {
       if (list != null && !failures.isEmpty()) {
         warn("no job is stopped, because a file that cannot be read may describe it");
       } else if (list != null) {
-        for (JobInfo job : jobs.takenOff(list, wanted)) {
+        for (JobInfo job : jobs.takenOff(list, wanted, this::warn)) {
           boolean unused = attempt(job.name(), () -> prune(jobs, job));
         }
       }
@@ -209,6 +213,23 @@ final class JobApplyCommand implements Callable<Integer> {
     }
     List<String> lines = List.of(line);
     admin.show(spec, result, shown -> lines);
+  }
+
+  /** A job changes its owner only after its file has been applied, because names may collide. */
+  private void applyAndAdopt(JobList jobs, JobFile file) throws InterruptedException {
+    String name = file.name();
+    Optional<String> other = list == null ? Optional.empty() : jobs.otherOwner(name);
+    other
+        .filter(owner -> !owner.isEmpty())
+        .ifPresent(
+            owner ->
+                warn(
+                    "%s is on the list of %s; applying it moves it to yours"
+                        .formatted(name, owner)));
+    apply(jobs, file);
+    if (list != null && !options.dryRun() && jobs.otherOwner(name).isPresent()) {
+      jobs.adopt(name, list);
+    }
   }
 
   private void apply(JobList jobs, JobFile file) throws InterruptedException {

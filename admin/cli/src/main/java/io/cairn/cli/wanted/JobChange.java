@@ -88,6 +88,7 @@ public record JobChange(
       return new JobChange(action, version, graph, new TreeMap<>(), List.of(), kept);
     }
     if (action == Action.SUBMIT) {
+      settings.putAll(wantedSettings);
       for (Map.Entry<String, Long> setting : old.settings().entrySet()) {
         // A job that was taken off a list does not return to it by being submitted again.
         if (!setting.getKey().equals(Setting.JOB_LIST.shown())) {

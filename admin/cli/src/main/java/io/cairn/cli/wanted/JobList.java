@@ -2,7 +2,9 @@ package io.cairn.cli.wanted;
 
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.Identity;
 import io.cairn.admin.answer.JobInfo;
+import io.cairn.admin.answer.SettingsInfo;
 import io.cairn.cli.CliException;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.process.ExitCode;
@@ -16,7 +18,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,13 +29,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A set of job files that are applied together. Each job that is applied with {@code --prune} gets
  * the list's number as a setting. The replicated log therefore knows which jobs are on the list,
- * and no job that somebody has submitted by hand is ever stopped.
+ * and no job that somebody has submitted by hand is ever stopped. The cluster also records who has
+ * set that number, so each authenticated name has lists of its own.
  */
 public final class JobList {
   private static final long POLL_MILLIS = 500;
 
   private final AdminClient client;
   private final Duration timeout;
+  private @Nullable Identity caller;
 
   public JobList(AdminClient client, Duration timeout) {
     this.client = client.retryingFor(Deployments.PATIENCE);
@@ -48,7 +54,7 @@ public final class JobList {
     Map<String, Path> files = new HashMap<>();
     List<JobFile> jobs = new ArrayList<>();
     for (Path path : named) {
-      for (Path file : Files.isDirectory(path) ? filesIn(path) : List.of(path)) {
+      for (Path file : filesOf(path)) {
         JobFile job;
         try {
           job = JobFile.read(file);
@@ -69,14 +75,20 @@ public final class JobList {
     return jobs;
   }
 
+  static List<Path> filesOf(Path path) {
+    return Files.isDirectory(path) ? filesIn(path) : List.of(path);
+  }
+
   private static List<Path> filesIn(Path directory) {
     try (Stream<Path> all = Files.list(directory)) {
-      return all.filter(file -> String.valueOf(file.getFileName()).matches("(?i)[^.].*\\.ya?ml"))
-          .sorted()
-          .toList();
+      return all.filter(JobList::isYaml).sorted().toList();
     } catch (IOException e) {
       throw new CliException(ExitCode.USAGE, directory + " cannot be listed: " + e, e);
     }
+  }
+
+  static boolean isYaml(Path file) {
+    return String.valueOf(file.getFileName()).matches("(?i)[^.].*\\.ya?ml");
   }
 
   /** Returns the format level at which a cluster can store all that these files say. */
@@ -102,19 +114,80 @@ public final class JobList {
     }
   }
 
-  /** Returns the jobs that belong to the list and have not ended, but have no file any more. */
-  public List<JobInfo> takenOff(int list, List<JobFile> wanted) throws InterruptedException {
+  /**
+   * Returns the caller's jobs that belong to the list and have not ended, but have no file any
+   * more.
+   *
+   * @param warnings is told of such jobs that are not the caller's
+   */
+  public List<JobInfo> takenOff(int list, List<JobFile> wanted, Consumer<String> warnings)
+      throws InterruptedException {
     Set<String> names = wanted.stream().map(JobFile::name).collect(Collectors.toSet());
     List<JobInfo> found = new ArrayList<>();
+    Map<String, List<String>> skipped = new TreeMap<>();
     for (JobInfo job : client.jobs()) {
-      if (!job.hasEnded() && !names.contains(job.name())) {
-        Map<String, Long> settings = client.job(job.id()).settings(1).numbers();
-        if (settings.getOrDefault(Setting.JOB_LIST.shown(), 0L) == list) {
-          found.add(job);
-        }
+      if (job.hasEnded() || names.contains(job.name())) {
+        continue;
+      }
+      SettingsInfo settings = client.job(job.id()).settings(1);
+      if (listOf(settings) == list) {
+        whySkipped(settings)
+            .ifPresentOrElse(
+                why -> skipped.computeIfAbsent(why, first -> new ArrayList<>()).add(job.name()),
+                () -> found.add(job));
       }
     }
+    skipped.forEach(
+        (why, jobs) -> warnings.accept("--prune skips " + String.join(", ", jobs) + ", " + why));
     return found;
+  }
+
+  private Optional<String> whySkipped(SettingsInfo settings) throws InterruptedException {
+    return otherOwner(settings)
+        .map(
+            owner ->
+                owner.isEmpty()
+                    ? "whose owner is unknown; if a job is yours, run 'cairn job stop JOB"
+                        + " --savepoint'"
+                    : "which " + owner + " has applied");
+  }
+
+  /**
+   * Returns the owner of a listed job that has not ended, unless that is the caller. The text is
+   * empty if the owner is unknown, as for a job that an older release has listed.
+   */
+  public Optional<String> otherOwner(String name) throws InterruptedException {
+    JobInfo job = find(name);
+    return job == null || job.hasEnded()
+        ? Optional.empty()
+        : otherOwner(client.job(job.id()).settings(1));
+  }
+
+  /** Without authentication, or in a cluster that stores no owners, all jobs are the caller's. */
+  private Optional<String> otherOwner(SettingsInfo settings) throws InterruptedException {
+    String owner = settings.listOwner();
+    return owner == null
+            || listOf(settings) == 0
+            || !caller().authenticated()
+            || owner.equals(caller().name())
+        ? Optional.empty()
+        : Optional.of(owner);
+  }
+
+  /** Makes the caller the owner of a job. */
+  public void adopt(String name, int list) throws InterruptedException {
+    client.job("name:" + name).changeSettings(Map.of(Setting.JOB_LIST.shown(), (long) list));
+  }
+
+  private static long listOf(SettingsInfo settings) {
+    return settings.numbers().getOrDefault(Setting.JOB_LIST.shown(), 0L);
+  }
+
+  private Identity caller() throws InterruptedException {
+    if (caller == null) {
+      caller = client.whoAmI();
+    }
+    return caller;
   }
 
   /** Stops a job with a savepoint. If {@code waits} is set, this returns when the job has ended. */

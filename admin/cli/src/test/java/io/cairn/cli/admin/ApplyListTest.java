@@ -22,6 +22,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** {@code cairn job apply} with a directory. The cluster runs the job {@code count}. */
@@ -30,6 +33,8 @@ class ApplyListTest {
   private static final String CLUSTER = "GET /api/v1/cluster";
   private static final String SUBMIT = "POST /api/v1/jobs ";
   private static final String UPGRADE = "POST /api/v1/jobs/id:7/upgrade";
+  private static final String STOP = "POST /api/v1/jobs/id:7/stop";
+  private static final String ADOPT = "POST /api/v1/jobs/name:count/settings";
   private static final String OTHER_JAR = "ab".repeat(32);
   private static final String OPERATORS =
       "\"operators\":[{\"id\":\"read\",\"kind\":\"SOURCE\",\"parallelism\":1}]";
@@ -205,5 +210,108 @@ class ApplyListTest {
     assertSaid("new: no job called new has a checkpoint");
     assertEquals(1, asked("POST /api/v1/restores").size());
     assertEquals(List.of(), asked(SUBMIT));
+  }
+
+  private void listedBy(String owner, String caller) {
+    api.record(
+            "GET /api/v1/jobs",
+            200,
+            "{\"jobs\":[{\"id\":7,\"name\":\"count\",\"state\":\"RUNNING\"}]}")
+        .record(
+            COUNT + "/settings?limit=1",
+            200,
+            "{\"settings\":{\"jobList\":1},\"listOwner\":" + owner + "}")
+        .record("GET /api/v1/whoami", 200, caller)
+        .record(ADOPT, 200, "{}")
+        .record(STOP, 200, "{}");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          "ci"  | true  | []          | 1 | count: stop with a savepoint
+          "ci"  | true  | ["default"] | 1 | count: stop with a savepoint
+          "ada" | false | []          | 1 | count: stop with a savepoint
+          null  | true  | []          | 1 | count: stop with a savepoint
+          "ada" | true  | []          | 0 | skips count, which ada has applied
+          ""    | true  | []          | 0 | skips count, whose owner is unknown
+          """)
+  void anEmptyListStopsOnlyTheCallersJobs(
+      String owner, boolean authenticated, String pools, int stops, String words) {
+    listedBy(
+        owner,
+        "{\"name\":\"ci\",\"authenticated\":%s,\"pools\":%s}".formatted(authenticated, pools));
+
+    assertEquals(ExitCode.OK, apply("--prune"), said::toString);
+
+    assertSaid(words);
+    assertEquals(stops, asked(STOP).size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ci, 0, false", "'', 1, false", "ada, 1, true"})
+  void aListAdoptsTheJobsThatItHasApplied(String owner, int adoptions, boolean warns)
+      throws IOException {
+    listedBy('"' + owner + '"', "{\"name\":\"ci\",\"authenticated\":true}");
+    file("count", deadUrl(OTHER_JAR));
+    assertEquals(ExitCode.USAGE, apply("--prune"), said::toString);
+    file("count", "jar: job.jar");
+    assertEquals(ExitCode.OK, apply("--prune", "--dry-run"), said::toString);
+    assertEquals(ExitCode.OK, apply(), said::toString);
+    assertEquals(List.of(), asked(ADOPT));
+
+    assertEquals(ExitCode.OK, apply("--prune"), said::toString);
+
+    assertEquals(adoptions, asked(ADOPT).size());
+    assertEquals(warns, said.toString().contains("is on the list of"), said::toString);
+  }
+
+  @Test
+  void aJobThatIsListedAgainReturnsToTheList() throws IOException {
+    listedBy("null", "{}");
+    api.record(
+        "GET /api/v1/jobs/name:count",
+        200,
+        "{\"id\":7,\"name\":\"count\",\"state\":\"FINISHED\",\"counts\":{}," + OPERATORS + "}");
+    file("count", "jar: job.jar");
+
+    assertEquals(ExitCode.OK, apply("--prune"), said::toString);
+
+    assertTrue(asked(SUBMIT).get(0).contains("\"jobList\":1"), api.asked()::toString);
+  }
+
+  private Path write(String path, String text) throws IOException {
+    Path file = directory.resolve(path);
+    Files.createDirectories(file.getParent());
+    return Files.writeString(file, text);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"class: Count\njar: gone.jar", "{name: count, sql: a.sql}", "jar: [mistake"})
+  void aJobFileInASubdirectoryRefusesThePruning(String text) throws IOException {
+    listedBy("null", "{}");
+    Path file = write("eu/prod/count.YML", text);
+
+    assertEquals(ExitCode.USAGE, apply("--prune"), said::toString);
+
+    assertSaid("add '-f " + file.getParent() + "'");
+    assertEquals(List.of(), api.asked());
+  }
+
+  @Test
+  void subdirectoriesMayHoldFilesThatAreNamedHiddenOrNoJobFiles() throws IOException {
+    listedBy("null", "{}");
+    Path named = write("prod/count.yaml", "{name: count, class: Count, jar: ../job.jar}");
+    write("..2027_01_01/old.yaml", "{class: Count, jar: job.jar}");
+    write("conf/application.yaml", "logging: {sql: debug}");
+    write("conf/list.yaml", "- one");
+    Files.createSymbolicLink(directory.resolve("conf/up"), directory);
+
+    assertEquals(ExitCode.OK, apply("--prune", "--file=" + named.getParent()), said::toString);
+
+    assertSaid("count: nothing to do");
   }
 }

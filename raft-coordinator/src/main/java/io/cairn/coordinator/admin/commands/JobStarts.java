@@ -16,6 +16,7 @@ import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.http.Reply;
+import io.cairn.process.security.Principal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -56,12 +57,15 @@ public final class JobStarts {
           requestId, spec, wish == null || known ? wish : wish.withOlder(false));
     }
 
-    Event withDefaults(Event event, ClusterState state) {
+    /** Adds what depends on the format level: the defaults, and the owner of a listed job. */
+    Event completed(Event event, ClusterState state, Principal sender) {
+      boolean lists = named.contains(Setting.JOB_LIST) && state.hasLevel(RuleLevel.LIST_OWNERS);
       return event instanceof Event.SubmitJob submit
           ? new Event.SubmitJob(
               requestId,
               JobStarts.withDefaults(submit.spec(), named, state.members().format()),
-              submit.restore())
+              submit.restore(),
+              lists ? sender.name() : "")
           : event;
     }
 
@@ -90,7 +94,10 @@ public final class JobStarts {
 
   CompletableFuture<Reply> submit(Command command, Wanted wanted) {
     return FormatGate.fitted(command.replica(), wanted.event(command.replica().state()))
-        .thenApply(event -> wanted.withDefaults(event, command.replica().state()))
+        .thenApply(
+            event ->
+                wanted.completed(
+                    event, command.replica().state(), command.call().caller().principal()))
         .thenCompose(
             event ->
                 propose(

@@ -6,6 +6,7 @@ import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.setting.SettingsChange;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +32,8 @@ final class SettingsJson {
         job.schedule().mode().name(),
         values(job.schedule().settings()),
         values(CheckpointSchedule.of(job.spec().policy()).settings()),
-        history);
+        history,
+        state.hasLevel(RuleLevel.LIST_OWNERS) ? job.listOwner() : null);
   }
 
   private static SettingsInfo.Change view(SettingsChange change) {

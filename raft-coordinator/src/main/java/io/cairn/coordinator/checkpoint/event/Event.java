@@ -127,10 +127,18 @@ public sealed interface Event
   /** A user submits a job, with or without state to restore. The rule allocates the job's id. */
   @Field(4)
   record SubmitJob(
-      @Field(1) String requestId, @Field(2) JobSpec spec, @Field(3) @Nullable RestoreWish restore)
+      @Field(1) String requestId,
+      @Field(2) JobSpec spec,
+      @Field(3) @Nullable RestoreWish restore,
+      @Field(value = 4, level = RuleLevel.LIST_OWNERS) String listOwner)
       implements Event, Asked {
     public SubmitJob {
-      Text.name("request id", requestId);
+      Text.asked(requestId, listOwner);
+    }
+
+    /** Submits a job that keeps the owner of its name's last job, if it is on a list. */
+    public SubmitJob(String requestId, JobSpec spec, @Nullable RestoreWish restore) {
+      this(requestId, spec, restore, "");
     }
 
     /** Submits a job that starts without state. */
@@ -373,10 +381,7 @@ public sealed interface Event
     }
   }
 
-  /**
-   * A user rescales a job. {@code operators} holds the new parallelism of individual operators. All
-   * other operators get {@code parallelism}, or stay unchanged if it is 0.
-   */
+  /** A user rescales the named operators, and all others unless {@code parallelism} is 0. */
   @Field(22)
   record RescaleJob(
       @Field(1) String requestId,
@@ -393,10 +398,7 @@ public sealed interface Event
     }
   }
 
-  /**
-   * A user restarts a job from its newest checkpoint. If the job is HELD because that checkpoint is
-   * damaged, the user may name an older one instead.
-   */
+  /** A user restarts a job from its newest checkpoint, or from an older one if that is damaged. */
   @Field(23)
   record RestartJob(
       @Field(1) String requestId,

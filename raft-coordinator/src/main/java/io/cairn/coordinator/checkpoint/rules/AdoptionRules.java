@@ -93,6 +93,7 @@ final class AdoptionRules {
         newest.kind().isSavepoint() ? new JobSavepoints.Stop(newest.savepoint(), "") : null;
     return JobState.submitted(known.id(), newest.spec())
         .withCounters(known.counters())
+        .withListOwner(known.listOwner())
         .withBadRecords(
             known.badRecords().stream()
                 .filter(each -> newest.spec().graph().operator(each.operator()) != null)

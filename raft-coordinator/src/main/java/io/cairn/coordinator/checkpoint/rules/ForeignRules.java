@@ -59,7 +59,7 @@ final class ForeignRules {
     }
     ClusterState raised = room.withFloors(from.floors());
     JobId id = new JobId(raised.lastJob() + 1);
-    JobState submitted = JobState.submitted(id, event.spec());
+    JobState submitted = ListOwners.inheriting(state, JobState.submitted(id, event.spec()));
     JobState begun =
         submitted
             .withSavepoints(JobSavepoints.NONE.withForeign(from))

@@ -26,7 +26,8 @@ final class SettingsRules {
       return Verdict.invalid(state, "a change of settings names who and at least one setting");
     }
     try {
-      return change(state, job, event, job.schedule().with(event.values()));
+      return ListOwners.after(
+          change(state, job, event, job.schedule().with(event.values())), job, event);
     } catch (IllegalArgumentException outOfRange) {
       return Verdict.invalid(state, String.valueOf(outOfRange.getMessage()));
     }

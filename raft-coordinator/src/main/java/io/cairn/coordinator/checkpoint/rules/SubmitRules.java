@@ -36,7 +36,9 @@ public final class SubmitRules {
         event.restore() == null
             ? RestoreRules.Resolved.EMPTY
             : RestoreRules.resolve(state, event.spec(), event.restore());
-    return start(state, event.spec(), from, RollbackRules.continued(state, event, from.origin()));
+    return ListOwners.after(
+        start(state, event.spec(), from, RollbackRules.continued(state, event, from.origin())),
+        event);
   }
 
   /** Creates a job whose name is free. */
@@ -58,7 +60,7 @@ public final class SubmitRules {
     }
     JobId id = new JobId(room.lastJob() + 1);
     JobState submitted =
-        BadRecordRules.inheriting(state, JobState.submitted(id, spec))
+        BadRecordRules.inheriting(state, ListOwners.inheriting(state, JobState.submitted(id, spec)))
             .withVersions(JobVersions.NONE.with(history));
     ClusterState next = room.withLastJob(id.value());
     return Verdict.accepted(

@@ -13,6 +13,7 @@ import io.cairn.coordinator.checkpoint.value.HashedWithTexts;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.NotStored;
 import io.cairn.coordinator.checkpoint.value.Reserved;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  *     process. The list is sorted by operator
  * @param versions the upgrades of the job, and the specifications that it had before them
  * @param scaling what automatic scaling remembers
+ * @param listOwner who has last set the job's list; empty if that is unknown, or there is no list
  */
 @Editable
 @Field(4)
@@ -63,7 +65,8 @@ public record JobState(
     @Field JobSavepoints savepoints,
     @Field(value = 50, level = 7) List<BadRecordOverride> badRecords,
     @Field(value = 52, level = 11, sparse = true) JobVersions versions,
-    @Field(value = 53, level = 12, sparse = true) Scaling scaling)
+    @Field(value = 53, level = 12, sparse = true) Scaling scaling,
+    @Field(value = 61, level = RuleLevel.LIST_OWNERS) String listOwner)
     implements HashedWithTexts, JobStateEdit.With {
 
   public static JobState submitted(JobId id, JobSpec spec) {
@@ -84,7 +87,8 @@ public record JobState(
         JobSavepoints.NONE,
         List.of(),
         JobVersions.NONE,
-        Scaling.NONE);
+        Scaling.NONE,
+        "");
   }
 
   /**
@@ -315,6 +319,9 @@ public record JobState(
     scaling.addTo(hash, withTexts);
     for (BadRecordOverride override : badRecords) {
       override.addTo(hash);
+    }
+    if (!listOwner.isEmpty()) {
+      hash.add("list owner").add(listOwner);
     }
     return hash.end();
   }

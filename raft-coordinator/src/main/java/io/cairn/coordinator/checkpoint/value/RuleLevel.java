@@ -62,6 +62,9 @@ public final class RuleLevel {
    */
   public static final int SAFE_CHANGES = 14;
 
+  /** Whoever puts a job on a list becomes its owner. */
+  public static final int LIST_OWNERS = 14;
+
   /** The state keeps a timeline of rare events, and a new leader says why it leads. */
   public static final int TIMELINE = 14;
 

@@ -1,0 +1,48 @@
+package io.cairn.coordinator.checkpoint.rules;
+
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.setting.Setting;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
+
+/**
+ * The rules for the owner of a job that is on a list. Whoever names the setting {@code jobList}
+ * becomes the owner. A job that only inherits that setting, as in a restart, inherits the owner
+ * too. The owner restricts nobody: {@code cairn job apply --prune} uses it to find its own jobs.
+ */
+final class ListOwners {
+  private ListOwners() {}
+
+  /** Returns a new job with the owner of its name's last job. */
+  static JobState inheriting(ClusterState before, JobState submitted) {
+    JobState last = before.jobNamed(submitted.spec().name());
+    return last == null ? submitted : owned(submitted, last.listOwner());
+  }
+
+  /** Gives the job that a submission has created the owner whom it names. */
+  static Verdict after(Verdict verdict, Event.SubmitJob event) {
+    return event.listOwner().isEmpty()
+        ? verdict
+        : assign(verdict, event.spec().name(), event.listOwner());
+  }
+
+  /** Changes the owner if the event names the list, even if that is the job's present list. */
+  static Verdict after(Verdict verdict, JobState job, Event.SettingsChanged event) {
+    return event.values().containsKey(Setting.JOB_LIST)
+        ? assign(verdict, job.spec().name(), event.who())
+        : verdict;
+  }
+
+  private static Verdict assign(Verdict verdict, String name, String owner) {
+    ClusterState state = verdict.next();
+    JobState job = state.jobNamed(name);
+    return job != null && verdict.outcome().isAccepted() && state.hasLevel(RuleLevel.LIST_OWNERS)
+        ? new Verdict(state.with(owned(job, owner)), verdict.outcome())
+        : verdict;
+  }
+
+  private static JobState owned(JobState job, String owner) {
+    return job.withListOwner(job.policy().get(Setting.JOB_LIST) == 0 ? "" : owner);
+  }
+}
