@@ -49,7 +49,10 @@ final class HeapWatch implements AutoCloseable {
 
   private static final String[] MESSAGES = {"Java heap space", "GC overhead limit"};
 
-  /** The heap. Only {@link #canAllocate} allocates memory. */
+  /**
+   * The heap. Only {@link #pausedMillis} never waits. Even the counters need the heap's lock, which
+   * the threads that ask for collections can keep among themselves for minutes.
+   */
   interface Heap {
     /** Returns whether the counters show this percentage as free. */
     boolean isFree(int percent);
@@ -67,14 +70,14 @@ final class HeapWatch implements AutoCloseable {
   /** The percentage of the trial that is requested or running, or 0 if there is none. */
   private volatile int trialPercent;
 
-  private volatile boolean trialPassed;
+  private volatile boolean trialPassed = true;
   private volatile int exhaustedLooks;
   private volatile boolean fatal;
   private volatile boolean closed;
 
-  // Only the thread that looks uses these fields.
+  // Each of these fields is used by one thread only.
   private int fullLooks;
-  private boolean awaitsTrial;
+
   private long pausedMillis;
 
   HeapWatch(Heap heap) {
@@ -188,7 +191,11 @@ final class HeapWatch implements AutoCloseable {
   /** Runs the trial that a look has requested, if there is one. */
   void runTrial() {
     if (trialPercent > 0) {
-      trialPassed = heap.canAllocate(trialPercent);
+      fullLooks = heap.isFree(RECOVERED_PERCENT) ? 0 : fullLooks % FULL_LOOKS + 1;
+      trialPassed =
+          fullLooks == 0
+              || (fullLooks < FULL_LOOKS && !isExhausted())
+              || heap.canAllocate(trialPercent);
       trialPercent = 0;
     }
   }
@@ -197,33 +204,26 @@ final class HeapWatch implements AutoCloseable {
   void look() {
     long pausedBefore = pausedMillis;
     pausedMillis = heap.pausedMillis();
-    boolean trying = trialPercent > 0;
-    int looks = exhaustedLooks;
     int thrashed = looksIn(pausedMillis - pausedBefore);
-    if (heap.isFree(RECOVERED_PERCENT) || (awaitsTrial && !trying && trialPassed)) {
-      looks = 0;
-      fullLooks = 0;
-      awaitsTrial = false;
-    } else if (trying) {
+    int looks = exhaustedLooks;
+    if (trialPercent > 0) {
       // A trial is also slow on a busy machine, but then the time does not go to the collectors.
       looks += thrashed;
+      exhaustedLooks = looks;
     } else {
-      looks += awaitsTrial || ranOut.get() ? Math.max(1, thrashed) : 0;
-      awaitsTrial = looks > 0 || thrashed > 0 || ++fullLooks >= FULL_LOOKS;
-      if (awaitsTrial) {
-        trialPercent = looks > 0 ? RECOVERED_PERCENT : LEAST_PERCENT;
-      }
+      looks = !trialPassed ? looks + Math.max(1, thrashed) : ranOut.get() ? 1 : 0;
+      exhaustedLooks = looks;
+      ranOut.set(false);
+      trialPercent = looks > 0 ? RECOVERED_PERCENT : LEAST_PERCENT;
     }
-    exhaustedLooks = looks;
-    ranOut.set(false);
     if (looks >= EXHAUSTED_LOOKS) {
       fatal = true;
     }
   }
 
   /**
-   * Returns for how many looks a time of collections counts. Collections that follow each other let
-   * this thread run only rarely. But a single long one, as on a large heap, must not decide.
+   * Returns for how many looks a time of collections counts. This thread does not run during a
+   * collection. But a single long one, as on a large heap, must not decide.
    */
   private static int looksIn(long paused) {
     return paused < LOOK_MILLIS * THRASHING_PERCENT / 100
