@@ -68,6 +68,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- ConnectorLifecycleIT tests all connectors here, where the third-party ones are. -->
+      <groupId>io.cairn</groupId>
+      <artifactId>cairn-kafka</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.cairn</groupId>
       <artifactId>cairn-dev-cluster</artifactId>
       <scope>test</scope>

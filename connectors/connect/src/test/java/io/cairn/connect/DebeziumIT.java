@@ -153,21 +153,26 @@ class DebeziumIT {
     }
   }
 
-  private void submit(
-      LocalCluster cluster, String name, Class<?> job, Map<String, String> arguments)
-      throws Exception {
-    boolean writes = job == CopiesJob.class;
-    List<Path> places =
-        new ArrayList<>(List.of(Path.of("target/test-classes"), Path.of("target/classes")));
+  /** Returns the jars that Debezium's JDBC sink needs, or those of its source for PostgreSQL. */
+  static List<Path> libraries(boolean writes) throws IOException {
+    List<Path> places = new ArrayList<>();
     for (Path place : classPath()) {
       String file = place.getFileName().toString();
       if (LIBRARIES.matcher(file).lookingAt() || (writes && HIBERNATE.matcher(file).lookingAt())) {
         places.add(place);
       }
     }
-    Path jar =
-        JobJar.pack(
-            directory.resolve(name + ".jar"), writes ? withLibrariesOfJdbcSink(places) : places);
+    return writes ? withLibrariesOfJdbcSink(places) : places;
+  }
+
+  private void submit(
+      LocalCluster cluster, String name, Class<?> job, Map<String, String> arguments)
+      throws Exception {
+
+    List<Path> places =
+        new ArrayList<>(List.of(Path.of("target/test-classes"), Path.of("target/classes")));
+    places.addAll(libraries(job == CopiesJob.class));
+    Path jar = JobJar.pack(directory.resolve(name + ".jar"), places);
     var unused =
         new JobSubmission(
                 jar,

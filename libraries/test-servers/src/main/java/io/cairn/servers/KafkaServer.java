@@ -6,10 +6,12 @@ import io.cairn.process.launch.Jvm;
 import io.cairn.process.launch.Launch;
 import io.cairn.process.launch.Signal;
 import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -114,6 +116,15 @@ public final class KafkaServer implements Closeable {
   /** Returns the key store with the broker's certificate, which TLS clients must trust. */
   public Path keys() {
     return directory.resolve("kafka.p12");
+  }
+
+  /** Returns the jar of the client that has the broker's version. */
+  public static Path clientJar() throws IOException {
+    return Arrays.stream(ServerProcess.classPath().split(File.pathSeparator, -1))
+        .map(Path::of)
+        .filter(jar -> String.valueOf(jar.getFileName()).startsWith("kafka-clients-"))
+        .findFirst()
+        .orElseThrow();
   }
 
   private Path data() {

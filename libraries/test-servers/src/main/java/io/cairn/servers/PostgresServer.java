@@ -1,5 +1,6 @@
 package io.cairn.servers;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cairn.process.FreePorts;
 import io.cairn.process.launch.ChildProcess;
 import io.cairn.process.launch.Launch;
@@ -9,6 +10,12 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -101,6 +108,20 @@ public final class PostgresServer implements Closeable {
   /** Returns the server's port on 127.0.0.1. */
   public int port() {
     return port;
+  }
+
+  /** Executes a statement, and returns the first column of its rows, if it has any. */
+  @CanIgnoreReturnValue
+  public List<String> execute(String sql) throws SQLException {
+    List<String> values = new ArrayList<>();
+    try (Connection connection = DriverManager.getConnection(url());
+        Statement statement = connection.createStatement();
+        ResultSet rows = statement.execute(sql) ? statement.getResultSet() : null) {
+      while (rows != null && rows.next()) {
+        values.add(rows.getString(1));
+      }
+    }
+    return values;
   }
 
   /** Simulates a crash, which aborts all connections and transactions, and restarts the server. */

@@ -60,7 +60,7 @@ final class ServerProcess {
   }
 
   /** Returns the class path of a server: this module's classes and the servers' libraries. */
-  private static String classPath() throws IOException {
+  static String classPath() throws IOException {
     try (InputStream in = ServerProcess.class.getResourceAsStream("classpath.txt")) {
       if (in == null) {
         throw new IOException("classpath.txt is missing: build the module test-servers with Maven");
