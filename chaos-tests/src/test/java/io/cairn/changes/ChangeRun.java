@@ -63,6 +63,11 @@ public final class ChangeRun {
     this.present = versions.first();
   }
 
+  /** Returns the job's name. */
+  String name() {
+    return name;
+  }
+
   /** Runs the job to its end. An {@link AssertionError} has the seed and all commands. */
   public void run() {
     try {
@@ -211,7 +216,9 @@ public final class ChangeRun {
 
   /** Says which changes must succeed at once, as they do in release 0.5.0. */
   private boolean mustBeExact(List<String> words, Version target, Trouble trouble) {
-    if (words.contains("--to-cut") || trouble == Trouble.NEXT_FAILS) {
+    boolean checkFails =
+        bed.checksStores() && !conditions.unreachable().isEmpty() && !words.contains("--no-check");
+    if (words.contains("--to-cut") || trouble == Trouble.NEXT_FAILS || checkFails) {
       return false;
     }
     if (trouble != Trouble.NONE) {

@@ -9,7 +9,6 @@ import io.cairn.api.Output;
 import io.cairn.api.Poll;
 import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
-import io.cairn.api.Sink;
 import io.cairn.api.Source;
 import io.cairn.api.Stream;
 import io.cairn.api.TaskContext;
@@ -47,8 +46,8 @@ public abstract class CountedJob implements Job {
   /** Returns the present conditions. It is called for each record. */
   protected abstract Conditions conditions(JobArguments arguments);
 
-  /** Returns a sink whose lines {@link Testbed#committed} finds under the node's id. */
-  protected abstract Sink<String> sink(Node node, JobArguments arguments);
+  /** Adds a sink whose lines {@link Testbed#committed} finds under the node's id. */
+  protected abstract void addSink(Stream<String> lines, Node node, JobArguments arguments);
 
   /** Answers a call after some tenths of a second, which causes backpressure. */
   protected abstract <T> CompletableFuture<T> call(T record);
@@ -78,7 +77,7 @@ public abstract class CountedJob implements Job {
     }
     Stream<String> lines = records.map(record -> line(record, version, arguments), String.class);
     for (Node node : version.sinks()) {
-      lines.rebalance().sink(node.id(), node.parallelism(), () -> sink(node, arguments));
+      addSink(lines, node, arguments);
     }
   }
 

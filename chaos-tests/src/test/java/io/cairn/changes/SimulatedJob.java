@@ -3,6 +3,7 @@ package io.cairn.changes;
 import io.cairn.api.JobArguments;
 import io.cairn.api.Serializers;
 import io.cairn.api.Sink;
+import io.cairn.api.Stream;
 import io.cairn.api.files.TransactionalFileSink;
 import io.cairn.api.outbox.Outbox;
 import io.cairn.api.outbox.OutboxStore;
@@ -91,7 +92,11 @@ final class SimulatedJob extends CountedJob {
   }
 
   @Override
-  protected Sink<String> sink(Version.Node node, JobArguments arguments) {
+  protected void addSink(Stream<String> lines, Version.Node node, JobArguments arguments) {
+    lines.rebalance().sink(node.id(), node.parallelism(), () -> sink(node));
+  }
+
+  private Sink<String> sink(Version.Node node) {
     return switch (node.kind()) {
       case FILES ->
           new TransactionalFileSink<String>(output.resolve(node.id()).toUri(), line -> line);

@@ -37,4 +37,9 @@ public interface Testbed {
 
   /** Returns the lines that the sinks with this id have committed, whatever their kinds were. */
   List<String> committed(String sink) throws Exception;
+
+  /** Returns whether the check of a version fails while the store of a sink cannot be reached. */
+  default boolean checksStores() {
+    return false;
+  }
 }

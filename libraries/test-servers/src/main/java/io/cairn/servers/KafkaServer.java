@@ -64,6 +64,19 @@ public final class KafkaServer implements Closeable {
     return new KafkaServer(directory, FreePorts.find(3), settings);
   }
 
+  /** Starts a broker with one more listener behind each gateway, whose clients stay with it. */
+  public static KafkaServer startBehind(Path directory, List<Gateway> gateways) throws IOException {
+    Map<String, String> settings = new HashMap<>(Map.of("num.network.threads", "1"));
+    for (Gateway gateway : gateways) {
+      String listener = ",GATEWAY" + gateway.serverPort();
+      settings.merge(
+          "listeners", listener + "://127.0.0.1:" + gateway.serverPort(), String::concat);
+      settings.merge("advertised.listeners", listener + "://" + gateway.address(), String::concat);
+      settings.merge("listener.security.protocol.map", listener + ":PLAINTEXT", String::concat);
+    }
+    return start(directory, settings);
+  }
+
   /**
    * Starts another broker in the same cluster. The new broker is not a controller, so the first
    * broker remains the only one.

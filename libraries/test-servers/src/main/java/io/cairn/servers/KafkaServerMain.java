@@ -14,7 +14,8 @@ import org.apache.kafka.metadata.storage.Formatter;
  * broker's node id is 1, it also runs the cluster's controller.
  *
  * <p>The arguments are the data directory, the plain-text port, the controller's port, the TLS port
- * and the key store. Any further arguments are Kafka settings in the form {@code name=value}.
+ * and the key store. Any further arguments are Kafka settings in the form {@code name=value}. A
+ * value that begins with a comma is appended to the usual one.
  */
 final class KafkaServerMain {
   private static final String CLUSTER = "cairnTestsCairnTests00";
@@ -63,7 +64,9 @@ final class KafkaServerMain {
     settings.put("controller.listener.names", "CONTROLLER");
     settings.put("log.dirs", data);
     keepSmall(settings);
-    settings.putAll(given);
+    given.forEach(
+        (name, value) ->
+            settings.merge(name, value, (old, more) -> more.startsWith(",") ? old + more : more));
     new KafkaRaftServer(new KafkaConfig(settings), Time.SYSTEM).startup();
     ServerProcess.ready(broker);
   }
