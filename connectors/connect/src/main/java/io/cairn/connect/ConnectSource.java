@@ -103,6 +103,9 @@ final class ConnectSource<T> implements Source<T>, Preflight {
             new Emitter<>(connector, conversion, context, connector.failures(settings)),
             context.inputSplit("connector"),
             context.formatLevel());
+    if (now.connector().readsPostgres()) {
+      PostgresTask.checkSlot(settings, offsets);
+    }
     running = now;
     now.connector().begin();
   }

@@ -91,10 +91,33 @@ final class PostgresTask extends SourceTask {
   PostgresTask(Setup setup, Map<String, String> settings) {
     this.setup = setup;
     this.settings = settings;
-    this.partition = Map.of("server", settings.getOrDefault("topic.prefix", ""));
+    this.partition = partitionOf(settings);
     this.slot = new ReplicationSlot(settings);
     this.slotCheck = new SlotCheck(slot, settings);
     this.keyChanges = new KeyChanges(settings);
+  }
+
+  private static Map<String, String> partitionOf(Map<String, String> settings) {
+    return Map.of("server", settings.getOrDefault("topic.prefix", ""));
+  }
+
+  /**
+   * Checks the slot while the source opens. The connector needs seconds to start, and meanwhile the
+   * input of another source could end the probation of a job that has returned to an old state.
+   *
+   * @throws ConnectException if the slot lacks changes that follow the restored offset
+   */
+  static void checkSlot(Map<String, String> settings, Offsets restored) {
+    Map<String, Object> offset = restored.offset(partitionOf(settings));
+    if (offset == null) {
+      return;
+    }
+    try (ReplicationSlot slot = new ReplicationSlot(settings)) {
+      boolean unused =
+          new SlotCheck(slot, settings).check(new PostgresOffset(offset), slot.state());
+    } catch (SQLException | IOException | RetriableException e) {
+      // The task checks again before it reads, and then reports an outage or fails.
+    }
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.cairn.connect;
 import static io.cairn.connect.SourceRun.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -269,17 +270,11 @@ class ChangeDataCaptureIT {
       String movedOn = "select 1 from pg_replication_slots where confirmed_flush_lsn > '%s'";
       run.until(() -> !sql(movedOn.formatted(written)).isEmpty());
     }
-    try (var run = new SourceRun<>(orders().changes(Order.class), older)) {
-      assertSays("the replication slot 'debezium' has moved on", run.untilFailure());
-    }
+    assertSays("the replication slot 'debezium' has moved on", refusalOf(older));
     dropSlot();
-    try (var run = new SourceRun<>(orders().changes(Order.class), newest)) {
-      assertSays("the replication slot 'debezium' is gone", run.untilFailure());
-    }
+    assertSays("the replication slot 'debezium' is gone", refusalOf(newest));
     sql("select pg_create_logical_replication_slot('debezium', 'pgoutput')");
-    try (var run = new SourceRun<>(orders().changes(Order.class), newest)) {
-      assertSays("has moved on", run.untilFailure());
-    }
+    assertSays("has moved on", refusalOf(newest));
   }
 
   /** Reads the first rows of a snapshot, and returns a checkpoint within it. */
@@ -370,5 +365,12 @@ class ChangeDataCaptureIT {
       run.untilRead(3);
       assertEquals(List.of(1, 2, 3), run.read.stream().map(change -> change.get("id")).toList());
     }
+  }
+
+  /** Returns why the source does not open with this state. */
+  private static String refusalOf(FakeTaskState state) {
+    return SourceRun.shown(
+        assertThrows(
+            Exception.class, () -> new SourceRun<>(orders().changes(Order.class), state).close()));
   }
 }
