@@ -86,11 +86,21 @@ public final class Autoscaler {
       next.put(job.id(), ended || millis < 0 ? now : before);
       if (ended) {
         JobLoad load = LoadMeasurement.between(job.spec().graph(), before, now);
-        proposals.add(events(state, job, ScalingRule.next(state, job, load)));
+        proposals.add(events(state, job, decide(state, job, load)));
       }
     }
     begun = next;
     return proposals;
+  }
+
+  /** A job that would lose its state in a rescale is treated as if it had asked only for advice. */
+  private static Scaling decide(ClusterState state, JobState job, JobLoad load) {
+    if (!job.spec().graph().beginsAgain()) {
+      return ScalingRule.next(state, job, load);
+    }
+    var advised = job.withSchedule(job.schedule().with(Map.of(Setting.SCALING_ADVICE_ONLY, 1L)));
+    Scaling advice = ScalingRule.next(state, advised, load);
+    return advice.withReason(advice.reason() + "; a rescale would cost the job's state");
   }
 
   private static boolean isSteady(ClusterState state, JobState job) {

@@ -143,4 +143,12 @@ class AutoscalerTest {
 
     assertEquals(Scaling.NONE, job.job().scaling());
   }
+
+  @Test
+  void aJobThatWouldLoseItsStateOnlyGetsAdvice() {
+    var job = new ModelledJob(new Random(1), COST, 100, Map.of(Setting.MAX_PARALLELISM, 32L), true);
+    job.run(10, 2_700);
+    assertEquals(List.of(), job.steps);
+    assertSays(job.job().scaling().reason(), "advises count 1 →", "would cost the job's state");
+  }
 }

@@ -73,12 +73,17 @@ final class ModelledJob {
   private int requests;
 
   ModelledJob(Random random, double[] cost, int slots, Map<Setting, Long> settings) {
+    this(random, cost, slots, settings, false);
+  }
+
+  ModelledJob(
+      Random random, double[] cost, int slots, Map<Setting, Long> settings, boolean beginsAgain) {
     this.random = random;
     this.cost = cost.clone();
     JobGraph graph =
         new JobGraph(
             List.of(
-                OperatorNode.of("read", OperatorNode.Kind.SOURCE, 1),
+                OperatorNode.of("read", OperatorNode.Kind.SOURCE, 1).withBeginsAgain(beginsAgain),
                 OperatorNode.of("enrich", OperatorNode.Kind.TRANSFORM, 1),
                 OperatorNode.of("count", OperatorNode.Kind.TRANSFORM, 1),
                 OperatorNode.of("write", OperatorNode.Kind.SINK, 1)),
@@ -87,12 +92,13 @@ final class ModelledJob {
                 new Edge("enrich", "count", Edge.Partitioning.HASH),
                 new Edge("count", "write", Edge.Partitioning.FORWARD)),
             128);
+    var policy = beginsAgain ? Samples.POLICY.with(Setting.INTERVAL_MILLIS, 0) : Samples.POLICY;
     apply(
         0,
         new Event.Bootstrap("cluster"),
         new MemberEvent.FormatRaised(FormatLevel.NEWEST),
         Samples.register("a1", "n1", slots),
-        new Event.SubmitJob("submit", Samples.spec("shop", graph, Samples.POLICY)),
+        new Event.SubmitJob("submit", Samples.spec("shop", graph, policy)),
         new Event.SettingsChanged("range", ID, "ada", 0, new TreeMap<>(settings)));
     start();
   }
