@@ -11,14 +11,20 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applies, upgrades and rolls back Flink jobs with the commands that other jobs have. */
 final class JobFilesIT {
+  private static final String OFTEN = "execution.checkpointing.interval: 500ms";
+
   private static FlinkCluster cluster;
   private static Path home;
   @TempDir static Path shared;
@@ -126,6 +132,96 @@ final class JobFilesIT {
     for (int number = 0; number < lines.size() - 400; number++) { // The last commit may be partial.
       assertThat(lines.get(number)).startsWith("" + number, "" + (number / Tally.KEYS + 1));
     }
+  }
+
+  /** Returns the job file of a version of {@link Detours}. */
+  private String detour(String name, String version, String settings) throws IOException {
+    Path jar = shared.resolve("detours.jar");
+    return """
+    name: %s
+    jar: %s
+    class: %s
+    parallelism: 1
+    flink: {home: %s, arguments: ["file://%s", %s], settings: {%s}}
+    """
+        .formatted(
+            name,
+            Files.exists(jar) ? jar : JobJar.pack(jar, ClassPaths.testClasses()),
+            Detours.class.getName(),
+            home,
+            output(),
+            version,
+            settings);
+  }
+
+  private void upgradeToDetour(String version) throws Exception {
+    apply(detour(version, "plain", OFTEN));
+    apply(detour(version, version, OFTEN));
+    awaitMoreOf(version);
+  }
+
+  @Test
+  @Tag("slow")
+  void aRollbackDropsOpenCallsOnlyWithConsent() throws Exception {
+    upgradeToDetour("calls");
+    String consent = "flink-control/cairn.unfinished";
+    assertThatThrownBy(() -> cluster.cairn("job", "rollback", "calls", "--keep-state", "--yes"))
+        .hasMessageContainingAll("open calls in", consent, "nothing was changed");
+    assertThatThrownBy(
+            () -> cluster.cairn("job", "rollback", "calls", "--keep-state", "--no-check"))
+        .hasMessageContainingAll("open calls in", consent);
+    assertThat(cluster.cairn("job", "rollback", "calls", "--keep-state", "--drop-state", consent))
+        .contains("unfinished work is lost: open calls", "the rollback is done");
+    cluster.cairn("job", "cancel", "calls", "--yes");
+  }
+
+  @ParameterizedTest
+  @Tag("full")
+  @ValueSource(strings = {"windows", "timers"})
+  void aRollbackReturnsToTheCutRatherThanLoseWork(String version) throws Exception {
+    upgradeToDetour(version);
+    assertThat(cluster.cairn("job", "rollback", version, "--yes"))
+        .contains(version + " in '", "committed again");
+    awaitMoreOf("plain");
+    cluster.job(version).drain();
+    cluster.job(version).awaitFinished();
+    assertEachNumberOnce(line -> line.contains("plain"));
+  }
+
+  @Test
+  @Tag("full")
+  void aJobWithoutCheckpointsSaysWhenItBeginsAgain() throws Exception {
+    String file = detour("unchecked", "plain", "");
+    assertThatThrownBy(() -> apply(file + "settings: {intervalMillis: 1000}"))
+        .hasMessageContaining("would hold nothing");
+    apply(file);
+    assertThat(cluster.cairn("job", "rescale", "unchecked", "--parallelism=2"))
+        .contains("begins again without its state");
+    assertThat(cluster.cairn("job", "show", "unchecked")).contains("0 completed (last 0)");
+    assertThat(cluster.job("unchecked").checkpoints()).isEmpty();
+    assertThatThrownBy(() -> apply(detour("unchecked", "timers", OFTEN)))
+        .hasMessageContaining("--drop-state flink-control");
+    String next = directory.resolve("job.yaml").toString();
+    assertThat(cluster.cairn("job", "apply", "-f", next, "--drop-state=flink-control"))
+        .contains("is done");
+    awaitMoreOf("timers");
+    // The old version now starts with state, so it keeps it.
+    cluster.cairn("job", "rollback", "unchecked", "--drop-state=flink-control/cairn.unfinished");
+    assertThat(cluster.job("unchecked").info().beginsAgain()).isFalse();
+    cluster.job("unchecked").stopWithSavepoint("");
+    assertEachNumberOnce(line -> true);
+  }
+
+  private void assertEachNumberOnce(Predicate<List<String>> counted) throws IOException {
+    List<Long> numbers =
+        Tally.committed(output()).stream()
+            .filter(counted)
+            .map(line -> Long.valueOf(line.get(0)))
+            .sorted()
+            .toList();
+    assertThat(numbers)
+        .isNotEmpty()
+        .isEqualTo(LongStream.range(0, numbers.size()).boxed().toList());
   }
 
   private Path output() {

@@ -18,4 +18,12 @@ public interface BareCheck {
 
   /** Adds a finding. One of the kind {@code UNDECLARED} names a state that can be dropped. */
   void report(CheckFinding finding);
+
+  /**
+   * Returns whether unfinished work in the state that this version drops may be lost. That is so
+   * unless a rollback has dropped the state without the user's consent.
+   */
+  default boolean mayLoseWork() {
+    return true;
+  }
 }

@@ -145,4 +145,12 @@ public interface BareContext {
   private static UnsupportedOperationException writtenForAnEarlierRelease() {
     return new UnsupportedOperationException("this context was written for Cairn 0.4.0");
   }
+
+  /**
+   * Returns whether unfinished work in the state that this version drops may be lost. That is so
+   * unless a rollback has dropped the state without the user's consent.
+   */
+  default boolean mayLoseWork() {
+    return true;
+  }
 }

@@ -2,6 +2,7 @@ package io.cairn.agent.app;
 
 import io.cairn.agent.runtime.CopiedSnapshots;
 import io.cairn.agent.task.Task;
+import io.cairn.agent.task.TaskIdentity;
 import io.cairn.api.CheckFinding;
 import io.cairn.api.bare.BareCheck;
 import io.cairn.api.bare.StoredJob;
@@ -19,15 +20,15 @@ import java.util.UUID;
 /** Lets the first operator of a job of bare operators check a new version against the state. */
 final class BareVersionCheck implements BareCheck, StoredJob {
   private final Map<String, StateOutline> outlines;
-  private final Set<String> dropped;
+  private final TaskIdentity first;
   private final StateSettings settings;
   private final Path work;
   private final List<CheckFinding> findings = new ArrayList<>();
 
   BareVersionCheck(
-      Map<String, StateOutline> outlines, Set<String> dropped, StateSettings settings, Path work) {
+      Map<String, StateOutline> outlines, TaskIdentity first, StateSettings settings, Path work) {
     this.outlines = outlines;
-    this.dropped = dropped;
+    this.first = first;
     this.settings = settings;
     this.work = work;
   }
@@ -43,7 +44,12 @@ final class BareVersionCheck implements BareCheck, StoredJob {
 
   @Override
   public Set<String> droppedStates() {
-    return dropped;
+    return first.spec().inherited().dropped();
+  }
+
+  @Override
+  public boolean mayLoseWork() {
+    return first.spec().inherited().mayLoseUnclaimed(first.node().id());
   }
 
   @Override

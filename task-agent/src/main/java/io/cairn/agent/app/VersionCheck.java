@@ -246,8 +246,7 @@ final class VersionCheck {
   private OperatorCheck checkBare(
       TaskIdentity task, Map<String, StateOutline> outlines, ClassLoader loader) throws Exception {
     var settings = StateSettings.of(host.resources(), task.plan().keyGroups(), 0, 1);
-    var check =
-        new BareVersionCheck(outlines, task.spec().inherited().dropped(), settings, host.work());
+    var check = new BareVersionCheck(outlines, task, settings, host.work());
     String id = task.node().id();
     OperatorCheck found;
     Thread.currentThread().setContextClassLoader(loader);

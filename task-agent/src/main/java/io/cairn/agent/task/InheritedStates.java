@@ -111,6 +111,11 @@ public record InheritedStates(
     return sink;
   }
 
+  /** Returns the same as {@link #mayLose} for a job whose first operator assigns all its state. */
+  public boolean mayLoseUnclaimed(String first) {
+    return !rollback || mayLose(first);
+  }
+
   /** Returns whether the user accepts the loss of an operator's unfinished work. */
   public boolean mayLose(String operator) {
     // Other names with a dot are those of components.

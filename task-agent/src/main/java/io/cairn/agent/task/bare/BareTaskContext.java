@@ -151,4 +151,9 @@ final class BareTaskContext implements BareContext {
   public long restoredCheckpoint() {
     return identity.spec().restoredCheckpoint();
   }
+
+  @Override
+  public boolean mayLoseWork() {
+    return identity.spec().inherited().mayLoseUnclaimed(identity.plan().nodes().get(0).id());
+  }
 }

@@ -55,6 +55,9 @@ final class RestoreCheck {
       int tasks = job.map(all -> all.parallelism(chain.id())).orElse(0);
       List<OperatorID> unclaimed =
           chain.operators().stream().map(ChainedOperator::id).filter(claims::isUnclaimed).toList();
+      if (!exists && tasks > 0) {
+        requireFinished(chain, claims, context, loader);
+      }
       // A chain that is neither in the job nor in the checkpoint was dropped by the user.
       if (exists || tasks > 0) {
         refuse(unclaimed.stream().filter(stored.coordinators()::containsKey).toList(), claims);
@@ -77,6 +80,29 @@ final class RestoreCheck {
         stored.origin(),
         stored.chains(),
         coordinators);
+  }
+
+  /**
+   * Searches a chain that a rollback removes for unfinished work, because no subtask restores it.
+   */
+  private static void requireFinished(
+      Chain chain, StateClaims claims, BareContext context, ClassLoader loader) throws IOException {
+    List<OperatorID> dropped =
+        chain.operators().stream()
+            .map(ChainedOperator::id)
+            .filter(id -> !claims.isUnclaimed(id) && claims.mustHaveFinished(id, context))
+            .toList();
+    StoredJob job = context.restoredJob().orElseThrow();
+    for (int i = 0; !dropped.isEmpty() && i < job.parallelism(chain.id()); i++) {
+      try (StoredJob.Task task = job.open(chain.id(), i)) {
+        StoredSubtask subtask = StoredSubtask.read(task);
+        StoredKeyedState keyed = new StoredKeyedState(task.rows(), loader);
+        for (OperatorID id : dropped) {
+          claims.requireFinished(id, subtask.filledStates(id));
+          claims.requireFinished(id, keyed.filledStates(id));
+        }
+      }
+    }
   }
 
   private static void refuse(List<OperatorID> unclaimed, StateClaims claims) {

@@ -95,6 +95,24 @@ public final class StateClaims {
     return !byOldId.containsKey(old) && !plan.allowsNonRestoredState() && !isDroppedByName(old);
   }
 
+  /** Returns whether an operator's state is dropped, but only if it holds no unfinished work. */
+  public boolean mustHaveFinished(OperatorID old, BareContext context) {
+    return !byOldId.containsKey(old) && !UnfinishedWork.mayBeLost(() -> context.mayLoseWork());
+  }
+
+  /**
+   * Checks the states of an operator that {@link #mustHaveFinished}.
+   *
+   * @param filled the names of the states that are not empty
+   * @throws JobDefinitionException if they hold unfinished work
+   */
+  public void requireFinished(OperatorID old, List<String> filled) {
+    Set<UnfinishedWork> work = UnfinishedWork.in(filled);
+    if (!work.isEmpty()) {
+      throw UnfinishedWork.refusal(UnfinishedWork.describe(work, describe(old)));
+    }
+  }
+
   private boolean isDroppedByName(OperatorID old) {
     return dropped.contains(Plan.CONTROL_ID + "/" + old.toHexString());
   }

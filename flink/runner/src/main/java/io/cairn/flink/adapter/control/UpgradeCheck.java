@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.flink.runtime.jobgraph.OperatorID;
 
 /**
@@ -29,6 +30,10 @@ final class UpgradeCheck {
   private final StoredLayout layout;
   private final StateClaims claims;
   private final List<OperatorID> unclaimed = new ArrayList<>();
+
+  /** The unfinished work whose loss the user has not accepted. */
+  private final List<String> endangered = new ArrayList<>();
+
   private int kept;
 
   private UpgradeCheck(Plan plan, BareCheck check, StoredLayout layout) {
@@ -77,7 +82,13 @@ final class UpgradeCheck {
       }
     }
     if (!unclaimed.isEmpty()) {
-      throw new JobDefinitionException(claims.refusal(unclaimed));
+      String work = endangered.isEmpty() ? "" : "; that loses " + String.join(", and ", endangered);
+      throw new JobDefinitionException(claims.refusal(unclaimed) + work);
+    }
+    if (!endangered.isEmpty()) {
+      String work = String.join(", and ", endangered);
+      check.report(new CheckFinding(CheckFinding.Kind.UNFINISHED, work, ""));
+      throw UnfinishedWork.refusal(work);
     }
     return "the job keeps the state of " + kept + (kept == 1 ? " operator" : " operators");
   }
@@ -105,6 +116,32 @@ final class UpgradeCheck {
       } else {
         check.report(CheckFinding.irreversible("the state of " + name + " is dropped"));
       }
+      if (hasState && claim.isEmpty()) {
+        List<String> states = new ArrayList<>(keyed.states(old.id()));
+        subtask.ifPresent(one -> states.addAll(one.filledStates(old.id())));
+        checkDropped(old.id(), UnfinishedWork.in(states));
+      }
+    }
+  }
+
+  /**
+   * An outline does not say which keyed states are empty. Windows and joins hardly ever are. But
+   * each keyed process function has queues for timers, so only the restore can refuse those.
+   */
+  private void checkDropped(OperatorID old, Set<UnfinishedWork> work) {
+    if (work.isEmpty()) {
+      return;
+    }
+    boolean onlyTimers = work.equals(Set.of(UnfinishedWork.TIMERS));
+    String text = (onlyTimers ? "any " : "") + UnfinishedWork.describe(work, claims.describe(old));
+    if (claims.isUnclaimed(old)) {
+      endangered.add(text);
+    } else if (UnfinishedWork.mayBeLost(() -> check.mayLoseWork())) {
+      check.report(CheckFinding.dropsData("unfinished work is lost: " + text));
+    } else if (onlyTimers) {
+      check.report(CheckFinding.notChecked("the rollback fails if there are " + text));
+    } else {
+      endangered.add(text);
     }
   }
 

@@ -60,6 +60,14 @@ final class StateStream {
     return bytes.length;
   }
 
+  /** Returns the names of the states that have elements. */
+  List<String> filledStates() {
+    return states.entrySet().stream()
+        .filter(state -> state.getValue().getOffsets().length > 0)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
   boolean hasUnionState() {
     return states.values().stream().anyMatch(StateStream::isUnion);
   }

@@ -38,6 +38,11 @@ public final class StoredSubtask {
         && snapshot.parts().stream().anyMatch(part -> part.operator().equals(operator));
   }
 
+  /** Returns the names of an operator's states that have elements. */
+  public List<String> filledStates(OperatorID operator) {
+    return snapshot.filledStates(operator);
+  }
+
   SubtaskSnapshot snapshot() {
     return snapshot;
   }

@@ -55,6 +55,9 @@ public final class SubtaskOperatorState {
      * @throws IOException if no operator claims it, and it may not be dropped
      */
     boolean keeps(OperatorID stored, boolean matters) throws IOException;
+
+    /** Hears the names of an operator's states that have elements and do not stay in this task. */
+    default void leaves(OperatorID stored, List<String> states) {}
   }
 
   private SubtaskOperatorState(TaskContext task, List<OperatorID> operators) throws IOException {
@@ -86,6 +89,8 @@ public final class SubtaskOperatorState {
           // and broadcast state belong to the other subtasks too.
           boolean closed = snapshot.phase() == Phase.CLOSED;
           parts.add(closed ? part.with(part.stream().withoutSplitState()) : part);
+        } else {
+          claims.leaves(part.operator(), snapshot.filledStates(part.operator()));
         }
       }
       claimed.add(snapshot.with(parts));

@@ -78,6 +78,14 @@ record SubtaskSnapshot(int subtask, int parallelism, Phase phase, List<Part> par
     return new SubtaskSnapshot(subtask, parallelism, phase, others);
   }
 
+  /** Returns the names of an operator's states that have elements which a restore would give it. */
+  List<String> filledStates(OperatorID operator) {
+    return parts.stream()
+        .filter(part -> phase != Phase.CLOSED && part.operator().equals(operator))
+        .flatMap(part -> part.stream().filledStates().stream())
+        .toList();
+  }
+
   /** Returns the state from which Flink restores one operator. */
   OperatorSubtaskState stateOf(OperatorID operator) {
     return OperatorSubtaskState.builder()

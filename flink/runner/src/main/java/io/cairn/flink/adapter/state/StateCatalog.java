@@ -81,7 +81,15 @@ final class StateCatalog {
 
   /** Returns whether an operator has declared a state or a queue. */
   static boolean hasStates(RowStore store, OperatorID operator) {
-    return store.names().stream().anyMatch(name -> name.startsWith(tableOf(operator) + "/"));
+    return !states(store, operator).isEmpty();
+  }
+
+  /** Returns whether a state or a queue has a row. */
+  static boolean isFilled(RowStore store, OperatorID operator, String state) {
+    return store
+        .open(tableOf(operator) + "/" + state)
+        .cursor(RowKey.firstOf(store.firstKeyGroup()), store.lastKeyGroup(), 1)
+        .next();
   }
 
   /** Copies an operator's tables, as far as both stores own their key groups. */
@@ -180,6 +188,10 @@ final class StateCatalog {
 
   /** Returns the sorted names of the stored states and queues. */
   List<String> states() {
+    return states(store, operator);
+  }
+
+  static List<String> states(RowStore store, OperatorID operator) {
     String prefix = tableOf(operator) + "/";
     return store.names().stream()
         .filter(name -> name.startsWith(prefix))

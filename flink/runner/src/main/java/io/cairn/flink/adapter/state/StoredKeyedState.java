@@ -35,6 +35,18 @@ public final class StoredKeyedState {
     return StateCatalog.hasStates(store, operator);
   }
 
+  /** Returns the names of the states and the timer queues that an operator has declared. */
+  public List<String> states(OperatorID operator) {
+    return StateCatalog.states(store, operator);
+  }
+
+  /** Returns those of the {@link #states} that have entries. */
+  public List<String> filledStates(OperatorID operator) {
+    return states(operator).stream()
+        .filter(state -> StateCatalog.isFilled(store, operator, state))
+        .toList();
+  }
+
   /**
    * Copies the state that an old task has for this task's key groups, under the operator's new id.
    */

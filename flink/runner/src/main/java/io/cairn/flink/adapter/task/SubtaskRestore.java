@@ -62,11 +62,13 @@ final class SubtaskRestore {
                         new ControlState.Chain(
                             vertex.id(), vertex.maxParallelism(), vertex.operators())),
                     Set.of()));
-    state =
-        SubtaskOperatorState.open(context.task(), ids, (id, matters) -> keeps(claims, id, matters));
+    state = SubtaskOperatorState.open(context.task(), ids, new Claiming(claims, context));
     StoredKeyedState keyed = new StoredKeyedState(context.rows(), loader);
     for (OperatorID owner : keyed.operators()) {
       if (!keeps(claims, owner, keyed.hasStates(owner))) {
+        if (claims.mustHaveFinished(owner, context)) {
+          claims.requireFinished(owner, keyed.filledStates(owner));
+        }
         keyed.drop(owner);
       }
     }
@@ -74,6 +76,21 @@ final class SubtaskRestore {
       takeOver(claims, context.restoredJob().orElseThrow(), keyed);
     } else if (!state.hasCheckpoint()) {
       importSavepoint();
+    }
+  }
+
+  private record Claiming(StateClaims claims, BareContext context)
+      implements SubtaskOperatorState.Claims {
+    @Override
+    public boolean keeps(OperatorID stored, boolean matters) throws IOException {
+      return SubtaskRestore.keeps(claims, stored, matters);
+    }
+
+    @Override
+    public void leaves(OperatorID stored, List<String> states) {
+      if (claims.mustHaveFinished(stored, context)) {
+        claims.requireFinished(stored, states);
+      }
     }
   }
 
