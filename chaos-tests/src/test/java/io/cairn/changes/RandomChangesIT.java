@@ -96,7 +96,7 @@ class RandomChangesIT {
         new Loopback() {
           @Override
           public String patience() {
-            return "agentLeaseMillis: 60000\n";
+            return "agentLeaseMillis: 9000\n";
           }
         };
     try (PostgresServer database = PostgresServer.start(directory);

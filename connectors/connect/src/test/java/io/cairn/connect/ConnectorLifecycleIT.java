@@ -17,7 +17,6 @@ import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.LocalCluster;
-import io.cairn.localcluster.Loopback;
 import io.cairn.process.launch.Jvm;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -99,14 +98,8 @@ class ConnectorLifecycleIT {
                 "lifecycle", ClusterPlan.Store.FILE, Boolean.getBoolean("cairn.test.keep"))
             .withCoordinators(List.of("c1"))
             .withAgents(List.of("a1", "a2"), 9, Jvm.quickStart(512));
-    Loopback patient =
-        new Loopback() {
-          @Override
-          public String patience() {
-            return "agentLeaseMillis: 60000\n";
-          }
-        };
-    cluster = LocalCluster.create(plan, patient, log::info);
+
+    cluster = LocalCluster.create(plan, log::info);
     cluster.start();
   }
 

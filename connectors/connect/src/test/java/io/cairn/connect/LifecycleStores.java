@@ -80,6 +80,8 @@ final class LifecycleStores implements Closeable {
       if (database == null) {
         assumeTrue(PostgresServer.possible(), "PostgreSQL is not installed");
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        // A submission may have let JDBC look for its drivers in the class loader of a job.
+        Class.forName("org.postgresql.Driver");
         database = PostgresServer.start(directory);
       }
       database.execute("create table %s_in (id bigint primary key)".formatted(place));

@@ -94,6 +94,7 @@ public final class FlinkCluster implements Closeable {
     private int coordinators = 1;
     private int agents = 2;
     private int slots = 32;
+    private Duration lease = Duration.ofMinutes(1);
 
     private Builder(String name) {
       this.name = name;
@@ -131,6 +132,15 @@ public final class FlinkCluster implements Closeable {
       return this;
     }
 
+    /**
+     * Sets the agents' lease. Each plan and each check waits for heartbeats, of which it has six.
+     */
+    @CanIgnoreReturnValue
+    public Builder lease(Duration time) {
+      lease = time;
+      return this;
+    }
+
     /** Adds options for the agents' JVMs. */
     @CanIgnoreReturnValue
     public Builder agentJvm(String... options) {
@@ -159,7 +169,8 @@ public final class FlinkCluster implements Closeable {
               .withCoordinators(ids("c", coordinators))
               .withAgents(ids("a", agents), slots, agentJvm);
       LocalCluster processes =
-          LocalCluster.create(plan, new WithoutFlink(agentSettings, environment), step -> {});
+          LocalCluster.create(
+              plan, new WithoutFlink(agentSettings, environment, lease), step -> {});
       try {
         processes.start();
         return new FlinkCluster(
@@ -179,7 +190,10 @@ public final class FlinkCluster implements Closeable {
     private final String agentSettings;
     private final Map<String, String> environment;
 
-    WithoutFlink(String agentSettings, Map<String, String> environment) {
+    private final Duration lease;
+
+    WithoutFlink(String agentSettings, Map<String, String> environment, Duration lease) {
+      this.lease = lease;
       this.agentSettings = agentSettings;
       this.environment = Map.copyOf(environment);
     }
@@ -196,7 +210,7 @@ public final class FlinkCluster implements Closeable {
      */
     @Override
     public String patience() {
-      return "agentLeaseMillis: 60000\nraft: {electionTimeoutMillis: 1500}\n";
+      return "agentLeaseMillis: " + lease.toMillis() + "\nraft: {electionTimeoutMillis: 1500}\n";
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.cairn.cli.demo.JobJar;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -32,7 +33,8 @@ final class JobFilesIT {
 
   @BeforeAll
   static void startCluster() throws Exception {
-    cluster = FlinkCluster.named("flink-job-files").agents(2, 3).start();
+    cluster =
+        FlinkCluster.named("flink-job-files").agents(2, 3).lease(Duration.ofSeconds(10)).start();
     home = ClassPaths.flinkHome(shared.resolve("flink"));
     cluster.awaitLeader();
   }
