@@ -265,6 +265,7 @@ class SchemaDecodingTest {
         new OperatorNode(
             "read", OperatorNode.Kind.SOURCE, 1, true, 0, 1, true, true, "Source", false);
     JobGraph graph = new JobGraph(List.of(fixed), List.of(), 8);
+    JobGraph marked = new JobGraph(List.of(fixed.withBeginsAgain(true)), List.of(), 8);
     JobGraph withSideOutput =
         new JobGraph(
             List.of(fixed, OperatorNode.of("write", OperatorNode.Kind.SINK, 1)),
@@ -283,6 +284,7 @@ class SchemaDecodingTest {
         new Event.AckRun(job, attempt, checkpoint, List.of(new Ack(0, handle, stats))),
         new Event.CheckpointComplete(job, attempt, 0, checkpoint, handle, stats),
         new Event.BadRecordsOverridden("bad", job, skip),
+        new Event.SubmitJob("refused", Samples.spec("marked", marked, Samples.POLICY)),
         new Event.FilesMissing(job, List.of(Samples.segment(1, 1, "lost"))),
         new Event.AgentRemoved("remove", new AgentId("a2"), "ada"),
         new Event.RegisterAgent(new AgentId("a3"), "n3", "h", 1, 1, SalvageWait.NONE, "west"),
