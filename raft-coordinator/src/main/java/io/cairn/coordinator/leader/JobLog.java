@@ -2,6 +2,7 @@ package io.cairn.coordinator.leader;
 
 import io.cairn.admin.answer.LogLine;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.process.logging.PrintedShare;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -43,7 +44,7 @@ public final class JobLog {
     lines.add(line);
     characters += costs(line);
     if (lines.size() > LINES_OF_JOB) {
-      characters -= costs(lines.remove());
+      characters -= costs(PrintedShare.evict(lines, LogLine::logger));
     }
     Iterator<Deque<LogLine>> silent = jobs.values().iterator();
     while (characters > MAX_CHARACTERS && silent.hasNext()) {

@@ -39,4 +39,15 @@ class JobLogTest {
     assertEquals(List.of(), newest(1, 10));
     assertEquals(10, newest(3, 10).size());
   }
+
+  @Test
+  void printedRecordsDoNotPushOutWhatTheJobHasLogged() {
+    add(1, 0, "a warning");
+    for (int i = 1; i <= 2_000; i++) {
+      log.add(new JobId(1), new LogLine(i, "a1", "print/0", "INFO", "stdout", "row " + i, 0));
+    }
+    List<String> kept = newest(1, 1_000);
+    assertEquals(500, kept.size());
+    assertEquals(List.of("a warning", "row 1502"), kept.subList(0, 2));
+  }
 }

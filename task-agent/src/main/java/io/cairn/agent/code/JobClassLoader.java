@@ -2,6 +2,7 @@ package io.cairn.agent.code;
 
 import io.cairn.api.bare.GuardedClasses;
 import io.cairn.process.logging.JobCodeLoader;
+import io.cairn.process.logging.Log4jBridge;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -18,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.jar.Manifest;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +51,8 @@ public final class JobClassLoader extends URLClassLoader implements JobCodeLoade
           "io.cairn.storage.blob.",
           LOGGING,
           "org.rocksdb.",
-          JvmDefaults.class.getName());
+          JvmDefaults.class.getName(),
+          Log4jBridge.class.getName());
 
   /** The loaders that are not closed yet. */
   private static final Set<JobClassLoader> OPEN = ConcurrentHashMap.newKeySet();
@@ -88,7 +91,7 @@ public final class JobClassLoader extends URLClassLoader implements JobCodeLoade
   public ClassLoader child(List<URL> jars, ClassLoader parent, List<String> first) {
     synchronized (child) {
       if (child.get() == null) {
-        child.set(new JobClassLoader(jobId, jars, agent, parent, first));
+        child.set(new JobClassLoader(jobId, jars, agent, this, first));
       }
       return Objects.requireNonNull(child.get());
     }
@@ -166,6 +169,12 @@ public final class JobClassLoader extends URLClassLoader implements JobCodeLoade
     if (found == null) {
       throw new ClassNotFoundException(name);
     }
+    JobClassLoader second = child.get();
+    if (second != null && second.isOwn(found)) {
+      // A framework must see the same class of a library as the job's code does.
+      Class<?> loaded = second.findLoadedClass(name);
+      return loaded != null ? loaded : second.findClass(name);
+    }
     ClassFiles.ClassFile file;
     try {
       file = files.read(found);
@@ -174,10 +183,23 @@ public final class JobClassLoader extends URLClassLoader implements JobCodeLoade
     }
     definePackageOf(name, file);
     byte[] guarded = ExitGuard.guarded(file.code());
-    byte[] code = guarded == null ? file.code() : guarded;
+    byte[] code = Log4jHooks.addTo(name, guarded == null ? file.code() : guarded);
     Class<?> defined = defineClass(name, code, 0, code.length, file.source());
     definedNames.add(name);
     return defined;
+  }
+
+  private boolean isOwn(URL resource) {
+    return Stream.of(getURLs())
+        .anyMatch(jar -> resource.toString().startsWith("jar:" + jar + "!/"));
+  }
+
+  /** A loader and its child call each other, so they share their locks. */
+  @Override
+  protected Object getClassLoadingLock(String name) {
+    return getParent() instanceof JobClassLoader first
+        ? first.getClassLoadingLock(name)
+        : super.getClassLoadingLock(name);
   }
 
   /** Returns the names of the classes that have been loaded from the job's jars. */
@@ -221,7 +243,9 @@ public final class JobClassLoader extends URLClassLoader implements JobCodeLoade
   @Override
   public Enumeration<URL> getResources(String name) throws IOException {
     List<URL> all = new ArrayList<>(Collections.list(findResources(name)));
-    all.addAll(Collections.list(getParent().getResources(name)));
+    Collections.list(getParent().getResources(name)).stream()
+        .filter(found -> !isOwn(found))
+        .forEach(all::add);
     return Collections.enumeration(all);
   }
 }

@@ -1,6 +1,10 @@
 package io.cairn.agent.code;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.cairn.api.bare.GuardedClasses;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -33,6 +37,25 @@ public record JobClassPath(Path jar, List<Path> libraries) {
     for (Path library : libraries) {
       urls.add(library.toUri().toURL());
     }
-    return new JobClassLoader(jobId, urls, JobClassPath.class.getClassLoader());
+    JobClassLoader loader = new JobClassLoader(jobId, urls, JobClassPath.class.getClassLoader());
+    try {
+      addChildIfAsked(loader, urls);
+      return loader;
+    } catch (IOException | RuntimeException e) {
+      loader.close();
+      throw e;
+    }
+  }
+
+  /** The child must exist before any class is loaded, or that class could be defined twice. */
+  private static void addChildIfAsked(JobClassLoader loader, List<URL> urls) throws IOException {
+    try (InputStream names = loader.getResourceAsStream(GuardedClasses.CHILD_FIRST);
+        InputStream count = loader.getResourceAsStream(GuardedClasses.FLINK_JARS)) {
+      if (names != null && count != null) {
+        int first = 1 + Integer.parseInt(new String(count.readAllBytes(), UTF_8));
+        List<String> parentFirst = new String(names.readAllBytes(), UTF_8).lines().toList();
+        var unused = loader.child(urls.subList(first, urls.size()), loader, parentFirst);
+      }
+    }
   }
 }

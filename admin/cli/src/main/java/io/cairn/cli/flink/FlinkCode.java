@@ -23,7 +23,7 @@ final class FlinkCode implements Closeable {
   private static final String ADAPTER = "io.cairn.flink.adapter.";
 
   private final FlinkJars jars;
-  private final URLClassLoader loader;
+  private final AllJars loader;
 
   /** Opens the class loader. The program must already have been added to the jars. */
   FlinkCode(FlinkJars jars) throws IOException {
@@ -32,7 +32,7 @@ final class FlinkCode implements Closeable {
       urls.add(jar.toUri().toURL());
     }
     this.jars = jars;
-    this.loader = new URLClassLoader("flink", urls.toArray(URL[]::new), new Shared());
+    this.loader = new AllJars(urls, jars.firstUserJar());
   }
 
   /** Works like {@link #invoke}, in a class loader that is closed afterwards. */
@@ -62,10 +62,13 @@ final class FlinkCode implements Closeable {
       Object commands =
           type.getConstructor(String.class, Map.class)
               .newInstance(jars.configuration().map(Path::toString).orElse(""), settings);
-      thread.setContextClassLoader(
-          (ClassLoader)
-              type.getMethod("userClasses", ClassLoader.class, int.class)
-                  .invoke(commands, loader, jars.firstUserJar()));
+      if (loader.user == null) {
+        loader.user =
+            (ClassLoader)
+                type.getMethod("userClasses", ClassLoader.class, int.class)
+                    .invoke(commands, loader, jars.firstUserJar());
+      }
+      thread.setContextClassLoader(loader.user);
       Method method =
           Arrays.stream(type.getMethods())
               .filter(one -> one.getName().equals(name))
@@ -101,6 +104,36 @@ final class FlinkCode implements Closeable {
         return FlinkCode.class.getClassLoader().loadClass(name);
       }
       throw new ClassNotFoundException(name);
+    }
+  }
+
+  /**
+   * Has all jars. If the user's jars also have a loader of their own, Flink's classes get the
+   * classes of those jars from there, as they do on an agent.
+   */
+  private static final class AllJars extends URLClassLoader {
+    static {
+      registerAsParallelCapable();
+    }
+
+    private final List<String> userJars;
+    volatile @Nullable ClassLoader user;
+
+    AllJars(List<URL> jars, int firstUserJar) {
+      super("flink", jars.toArray(URL[]::new), new Shared());
+      userJars = jars.stream().skip(firstUserJar).map(jar -> "jar:" + jar + "!/").toList();
+    }
+
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+      ClassLoader second = user;
+      if (second != null && second != this) {
+        String found = String.valueOf(findResource(name.replace('.', '/') + ".class"));
+        if (userJars.stream().anyMatch(found::startsWith)) {
+          return second.loadClass(name);
+        }
+      }
+      return super.findClass(name);
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.cairn.cli.flink;
 
 import io.cairn.agent.snapshot.Directories;
+import io.cairn.api.bare.GuardedClasses;
 import io.cairn.cli.CliException;
 import io.cairn.cli.wanted.FlinkSource;
 import io.cairn.cli.wanted.LibraryJars;
@@ -202,7 +203,7 @@ final class FlinkJars implements Closeable {
   Path packJob(Map<String, byte[]> resources, Path jar) throws IOException {
     Map<String, byte[]> entries = new HashMap<>(resources);
     String count = Integer.toString(withoutPlanner().size());
-    entries.put("META-INF/cairn/flink-jars", count.getBytes(StandardCharsets.UTF_8));
+    entries.put(GuardedClasses.FLINK_JARS, count.getBytes(StandardCharsets.UTF_8));
     return Packing.entries(entries, jar);
   }
 

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * {@code cairn-flink} calls the public methods by reflection, from any thread.
  */
 public final class RecordingBridge {
+  private static final String PLAN = "META-INF/cairn/flink.plan";
+
   private final FlinkJars jars;
   private final Map<String, Integer> former;
   private final Consumer<String> warnings;
@@ -84,8 +86,7 @@ public final class RecordingBridge {
             jars.packJob(resources, directory.resolve("job.jar")),
             FlinkJars.ENTRY_CLASS,
             jars.forAgents(added),
-            // The plan is the only resource of a job.
-            Files.write(directory.resolve("plan"), resources.values().iterator().next()),
+            Files.write(directory.resolve("plan"), Objects.requireNonNull(resources.get(PLAN))),
             !Objects.equals(policy.get("intervalMillis"), 0L));
     return 1;
   }

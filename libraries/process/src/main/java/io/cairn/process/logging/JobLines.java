@@ -8,12 +8,15 @@ import ch.qos.logback.core.AppenderBase;
 import io.cairn.process.ShortLine;
 import io.cairn.process.UrlPasswords;
 import io.cairn.process.VisibleText;
+import java.io.PrintStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
 import org.slf4j.event.KeyValuePair;
 
 /**
@@ -41,7 +44,8 @@ public final class JobLines implements AutoCloseable {
   /**
    * One log line.
    *
-   * @param number the line's sequence number. These numbers start at 1 and have no gaps.
+   * @param number the line's sequence number. These numbers start at 1, and a gap means that lines
+   *     were dropped.
    * @param task the task's name, such as {@code count/3}, or empty if the line is not about a
    *     particular task
    * @param text the message, followed by the stack trace if there is one
@@ -66,6 +70,12 @@ public final class JobLines implements AutoCloseable {
   /** Starts collecting the lines that are logged from now on. */
   public static JobLines begin() {
     JobLines lines = new JobLines();
+    Log4jBridge.setLevelOfSimpleLogger();
+    // Without the queue, a job's thread prints its own log lines, and they would be kept twice.
+    if (QueuedLog.isStarted()) {
+      System.setOut(lines.copying(System.out, PrintedShare.STDOUT));
+      System.setErr(lines.copying(System.err, PrintedShare.STDERR));
+    }
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
       lines.keeper.setContext(context);
       lines.keeper.start();
@@ -107,12 +117,10 @@ public final class JobLines implements AutoCloseable {
     if (event.getThrowableProxy() instanceof ThrowableProxy thrown) {
       text = text + "\n" + VisibleText.trace(thrown.getThrowable()).stripTrailing();
     }
-    text = UrlPasswords.hide(text);
-    text = text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS) + "…";
-    newest++;
-    lines.add(
+    text = shortened(text);
+    keep(
         new Line(
-            newest,
+            ++newest,
             jobId,
             event.getTimeStamp(),
             task,
@@ -120,8 +128,33 @@ public final class JobLines implements AutoCloseable {
             ShortLine.cut(VisibleText.of(event.getLoggerName()), MAX_LOGGER_CHARACTERS),
             text,
             PrivateLine.publicRanges(event, text, jobId, task)));
+  }
+
+  /** Returns a stream that writes to the target, and keeps what jobs print to it. */
+  PrintStream copying(PrintStream target, String logger) {
+    return PrintedLines.copying(
+        target, (jobId, text) -> addPrinted(jobId, logger, text), System::nanoTime);
+  }
+
+  /** A printed line may be a record, so a viewer sees no part of it. */
+  private synchronized void addPrinted(long jobId, String logger, String text) {
+    if (jobId > 0) {
+      String task = Objects.requireNonNullElse(MDC.get(LogFields.TASK), "");
+      String shown = shortened(VisibleText.of(text));
+      long now = System.currentTimeMillis();
+      keep(new Line(++newest, jobId, now, task, Level.INFO, logger, shown, List.of()));
+    }
+  }
+
+  private static String shortened(String whole) {
+    String text = UrlPasswords.hide(whole);
+    return text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS) + "…";
+  }
+
+  private void keep(Line line) {
+    lines.add(line);
     if (lines.size() > MAX_LINES) {
-      lines.remove();
+      var unused = PrintedShare.evict(lines, Line::logger);
     }
   }
 

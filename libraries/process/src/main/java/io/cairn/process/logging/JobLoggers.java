@@ -21,7 +21,7 @@ final class JobLoggers extends TurboFilter {
   private static final StackWalker STACK =
       StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-  private final Level shown = LogSetup.level("cairn.log.jobs", Level.INFO);
+  private final Level shown = shownLevel();
 
   /**
    * For each job, the cached level of each logger, by logger name. The level OFF marks a logger
@@ -72,7 +72,10 @@ final class JobLoggers extends TurboFilter {
                 .<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
                 .filter(caller -> !isLogging(caller.getName()))
                 .findFirst()
-                .filter(caller -> caller.getClassLoader() == job)
+                .filter(
+                    caller ->
+                        caller.getClassLoader() instanceof JobCodeLoader code
+                            && code.jobId() == job.jobId())
                 .isPresent());
   }
 
@@ -95,5 +98,10 @@ final class JobLoggers extends TurboFilter {
       name = name.substring(0, Math.max(0, name.lastIndexOf('.')));
     }
     return false;
+  }
+
+  /** Returns the lowest level at which a job's classes log. */
+  static Level shownLevel() {
+    return LogSetup.level("cairn.log.jobs", Level.INFO);
   }
 }

@@ -71,6 +71,10 @@ public final class QueuedLog {
     return queue;
   }
 
+  static boolean isStarted() {
+    return ofProcess != null;
+  }
+
   /** Returns how many lines this process has dropped. */
   public static long dropped() {
     WriteQueue queue = ofProcess;

@@ -2,6 +2,7 @@ package io.cairn.flink.adapter.client;
 
 import io.cairn.api.JobDefinitionException;
 import io.cairn.flink.adapter.plan.CairnIds;
+import io.cairn.flink.adapter.plan.ChildFirst;
 import io.cairn.flink.adapter.plan.Consequences;
 import io.cairn.flink.adapter.plan.ExactRestore;
 import io.cairn.flink.adapter.plan.FormerChains;
@@ -16,6 +17,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -96,7 +98,7 @@ public final class CairnExecutor implements PipelineExecutor {
               CairnIds.isAnonymous(plan.jobName())
                   ? cluster.freeName(submission.jobName())
                   : submission.jobName(),
-              Map.of(PlanFile.RESOURCE, PlanFile.write(plan)),
+              resources(plan),
               jars,
               submission.policy(),
               savepoint,
@@ -107,6 +109,12 @@ public final class CairnExecutor implements PipelineExecutor {
       long failed = cluster.failedJob(e).orElseThrow(() -> e);
       throw new CairnJobClient(cluster, failed, loader).failure(e);
     }
+  }
+
+  private static Map<String, byte[]> resources(Plan plan) throws IOException {
+    Map<String, byte[]> all = new HashMap<>(ChildFirst.resources(plan.jobConfiguration()));
+    all.put(PlanFile.RESOURCE, PlanFile.write(plan));
+    return all;
   }
 
   private static String withoutCheckpoints(String why) {

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Map;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.configuration.CoreOptions;
 import org.apache.flink.util.ChildFirstClassLoader;
@@ -21,12 +22,10 @@ import org.jspecify.annotations.Nullable;
  * distribution.
  *
  * <p>All jars of a job are in one loader, with Flink's first. The second loader defines the classes
- * of the user's jars again, and sees only the rest through the first.
+ * of the user's jars, and sees the rest through the first. Flink's classes get a class that only
+ * the user's jars have, such as one of Hadoop, from the second loader too.
  */
 public final class ChildFirst {
-
-  /** The resource in the job's own jar with the number of Flink's jars, which follow that jar. */
-  private static final String FLINK_JARS = "META-INF/cairn/flink-jars";
 
   private ChildFirst() {}
 
@@ -35,7 +34,7 @@ public final class ChildFirst {
     if (!isAskedFor(settings)) {
       return all;
     }
-    try (InputStream in = all.getResourceAsStream(FLINK_JARS)) {
+    try (InputStream in = all.getResourceAsStream(GuardedClasses.FLINK_JARS)) {
       return in == null
           ? all
           : of(
@@ -59,6 +58,14 @@ public final class ChildFirst {
     return all instanceof GuardedClasses guarded
         ? guarded.child(user, flink, List.of(parentFirst))
         : new ChildFirstClassLoader(user.toArray(URL[]::new), flink, parentFirst, failure -> {});
+  }
+
+  /** Returns the entries of the job's jar that tell an agent to make the second loader. */
+  public static Map<String, byte[]> resources(Configuration settings) {
+    String names = String.join("\n", CoreOptions.getParentFirstLoaderPatterns(settings));
+    return isAskedFor(settings)
+        ? Map.of(GuardedClasses.CHILD_FIRST, names.getBytes(StandardCharsets.UTF_8))
+        : Map.of();
   }
 
   private static boolean isAskedFor(Configuration settings) {
