@@ -302,6 +302,11 @@ public final class RestartingJob implements AutoCloseable {
     return end.isDone();
   }
 
+  /** Returns the id of the cluster that the job's tasks see. */
+  public String clusterId() {
+    return run;
+  }
+
   /** Returns the failures of tasks so far. Kills by this class are not among them. */
   public List<LocalJobException> failures() {
     return List.copyOf(failures);

@@ -34,6 +34,8 @@ public final class FlinkJob implements Job {
   /** Cairn's limit for the characters in all descriptions of a job. */
   private static final int MAX_DESCRIPTIONS = 65_536;
 
+  private static final int MAX_CONTROL_DESCRIPTION = 1_024;
+
   @Override
   public void define(JobBuilder job, JobArguments arguments) {
     Plan plan = read(arguments);
@@ -76,10 +78,16 @@ public final class FlinkJob implements Job {
   private static BareTraits controlTraits(Plan plan) {
     int slotGroup = plan.slotGroup(plan.vertices().get(0));
     try {
-      return new BareTraits(slotGroup, true, plan.restartsRegions(), "", plan.beginsAgain());
+      return new BareTraits(slotGroup, true, plan.restartsRegions(), describe(plan), plan.beginsAgain());
     } catch (NoSuchMethodError e) { // The agent is of release 0.5.0.
-      return new BareTraits(slotGroup, true, plan.restartsRegions(), "");
+      return new BareTraits(slotGroup, true, plan.restartsRegions(), describe(plan));
     }
+  }
+
+  /** Describes the control task. {@code flink list} takes the job's name from this text. */
+  private static String describe(Plan plan) {
+    return cut(
+        "control task of " + plan.jobName().replaceAll("\\s+", " "), MAX_CONTROL_DESCRIPTION);
   }
 
   /** Returns the chain's name, and a line for each operator that has more to say than its name. */
@@ -90,8 +98,11 @@ public final class FlinkJob implements Job {
         lines.add(plan.description(operator));
       }
     }
-    String text = String.join("\n", lines);
-    int room = MAX_DESCRIPTIONS / plan.vertices().size();
+    int room = (MAX_DESCRIPTIONS - MAX_CONTROL_DESCRIPTION) / plan.vertices().size();
+    return cut(String.join("\n", lines), room);
+  }
+
+  private static String cut(String text, int room) {
     return text.codePoints()
         .limit(room / 2)
         .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)

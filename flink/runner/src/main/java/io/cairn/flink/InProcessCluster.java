@@ -108,6 +108,12 @@ public final class InProcessCluster implements Cluster, Closeable {
     return jobs.get(Math.toIntExact(number) - 1).job();
   }
 
+  /** Each job is the first of a cluster of its own. */
+  @Override
+  public String identity(long job) {
+    return job(job).clusterId() + "/1";
+  }
+
   @Override
   public String state(long job) throws InterruptedException {
     if (!job(job).hasEnded()) {

@@ -1,5 +1,7 @@
 package io.cairn.coordinator.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.rules.NameHistory;
@@ -7,13 +9,15 @@ import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the job that a request's path refers to. Texts such as {@code 7} and {@code job-7} are job
- * ids. Any text can also be a job's name.
+ * ids, and so is the id that Flink's tools print. Any text can also be a job's name.
  *
  * <p>One job may have the name {@code 7} or {@code job-7} while another job has the id 7. The same
  * text then matches two jobs. Picking one of them could stop the wrong job, so a command with such
@@ -33,6 +37,8 @@ public final class JobLookup {
    * real operator can have this id.
    */
   private static final String NO_OPERATOR = "-";
+
+  private static final Pattern FLINK_ID = Pattern.compile("[0-9a-f]{32}");
 
   private JobLookup() {}
 
@@ -144,6 +150,12 @@ public final class JobLookup {
   private static @Nullable JobState byId(ClusterState state, String text) {
     String prefix = text.startsWith(ID) ? ID : text.startsWith(PREFIX) ? PREFIX : "";
     String digits = text.substring(prefix.length());
+    if (FLINK_ID.matcher(digits).matches()) {
+      return state.jobs().entries().values().stream()
+          .filter(job -> flinkId(state, job).equals(digits))
+          .findFirst()
+          .orElse(null);
+    }
     if (digits.isEmpty()
         || digits.length() > 18
         || !digits.chars().allMatch(c -> c >= '0' && c <= '9')) {
@@ -151,5 +163,12 @@ public final class JobLookup {
     }
     long id = Long.parseLong(digits);
     return id == 0 ? null : state.job(new JobId(id));
+  }
+
+  /** Repeats the calculation of the runner for Flink, which prints the lower half first. */
+  private static String flinkId(ClusterState state, JobState job) {
+    UUID hash =
+        UUID.nameUUIDFromBytes((state.clusterId() + "/" + job.id().value()).getBytes(UTF_8));
+    return "%016x%016x".formatted(hash.getLeastSignificantBits(), hash.getMostSignificantBits());
   }
 }

@@ -6,13 +6,13 @@ import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.SavepointInfo;
 import io.cairn.cli.CliException;
 import io.cairn.cli.admin.JobLaunch;
-import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.terminal.Screen;
 import io.cairn.cli.wanted.FlinkSource;
 import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.process.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -22,13 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -39,15 +36,7 @@ import picocli.CommandLine.Model.CommandSpec;
  *
  * <p>Each method throws a {@link CliException} if it fails. Any thread may call them.
  */
-public final class ClusterBridge {
-  private static final long POLL_MILLIS = 250;
-
-  /**
-   * How long a wait tolerates coordinators that do not answer. The job survives any such outage,
-   * but the user should be told of a long one.
-   */
-  private static final Duration LONGEST_OUTAGE = Duration.ofMinutes(5);
-
+public final class ClusterBridge extends JobOperations {
   /** How long an ending process tries to cancel its jobs. That is enough for an election. */
   private static final Duration LONGEST_EXIT = Duration.ofSeconds(20);
 
@@ -56,8 +45,6 @@ public final class ClusterBridge {
    * have 64 characters.
    */
   private static final int MAX_STEM_LENGTH = 58;
-
-  private static final int RANDOM_LENGTH = 8;
 
   private final JobOptions options;
   private final CommandSpec spec;
@@ -74,6 +61,7 @@ public final class ClusterBridge {
   private volatile boolean commandChecksFailures;
 
   ClusterBridge(JobOptions options, CommandSpec spec, FlinkJars jars) {
+    super(options.admin());
     this.options = options;
     this.spec = spec;
     this.jars = jars;
@@ -153,6 +141,7 @@ public final class ClusterBridge {
       return job.id();
     } finally {
       thread.setContextClassLoader(ofTheProgram);
+      Files.deleteIfExists(submission.jar()); // A SQL gateway submits jobs for months.
     }
   }
 
@@ -206,10 +195,6 @@ public final class ClusterBridge {
     collecting.add(job);
   }
 
-  private static String randomWord() {
-    return UUID.randomUUID().toString().substring(0, RANDOM_LENGTH);
-  }
-
   /** Shortens a name to leave room for a suffix. */
   private static String stem(String name, int more) {
     return name.substring(0, Math.min(name.length(), MAX_STEM_LENGTH - more));
@@ -259,6 +244,11 @@ public final class ClusterBridge {
     } catch (AdminException e) {
       return Map.of(); // The submission reports what is wrong.
     }
+  }
+
+  /** Returns the plugin that has a factory of metric reporters, as a library. */
+  public Optional<Path> reporterPlugin(String factory) throws IOException {
+    return jars.pluginWith(factory);
   }
 
   /** Returns a job's state, as the HTTP API names it. */
@@ -333,24 +323,21 @@ public final class ClusterBridge {
    *     end.
    */
   public String savepoint(long job, boolean stop) throws InterruptedException {
-    String name = "savepoint-" + randomWord();
-
+    String path = beginSavepoint(job, stop);
+    String name = path.substring(path.indexOf('/') + 1);
     if (stop) {
-      options.admin().ask(same -> same.job(job).stopWithSavepoint(name));
       awaitFinished(job);
-    } else {
-      options.admin().ask(same -> same.job(job).createSavepoint(name));
     }
     String outcome =
         await(
             same -> same.job(job).savepoint(name).map(SavepointInfo::state).orElse(""),
-            state -> !state.matches("REQUESTING|EXECUTING|COMMITTING"));
+            JobOperations::isDecided);
     if (!outcome.equals("COMPLETED")) {
       throw new CliException(
           ExitCode.FAILED,
           "the savepoint was not completed; 'cairn checkpoint list job-" + job + "' says why");
     }
-    return "job-" + job + "/" + name;
+    return path;
   }
 
   /** Returns the answer of a job's control task, or nothing if that task does not run now. */
@@ -399,25 +386,5 @@ public final class ClusterBridge {
 
   private JobInfo awaitEnd(long job) throws InterruptedException {
     return await(same -> same.job(job).info(), JobInfo::hasEnded);
-  }
-
-  /** Polls until an answer meets a condition. An election does not end the wait. */
-  private <T> T await(AdminOptions.Call<AdminClient, T> request, Predicate<T> done)
-      throws InterruptedException {
-    long answeredNanos = System.nanoTime();
-    while (true) {
-      try {
-        T answer = request.with(client);
-        if (done.test(answer)) {
-          return answer;
-        }
-        answeredNanos = System.nanoTime();
-      } catch (AdminException e) {
-        if (e.isRefusal() || System.nanoTime() - answeredNanos > LONGEST_OUTAGE.toNanos()) {
-          throw AdminOptions.failed(e);
-        }
-      }
-      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-    }
   }
 }

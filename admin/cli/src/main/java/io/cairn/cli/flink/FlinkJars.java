@@ -86,7 +86,8 @@ final class FlinkJars implements Closeable {
                 : module);
         jars.framework.addAll(flink);
         jars.libraries.addAll(own);
-        jars.libraries.addAll(Packing.fileSystemPlugins(home.resolve("plugins"), jars.scratch));
+        jars.libraries.addAll(
+            Packing.pluginsWith(Packing.FILE_SYSTEMS, home.resolve("plugins"), jars.scratch));
         return jars;
       } catch (IOException e) {
         jars.close();
@@ -192,6 +193,12 @@ final class FlinkJars implements Closeable {
 
   private List<Path> withoutPlanner() {
     return framework.stream().filter(jar -> !PLANNER.matcher(name(jar)).matches()).toList();
+  }
+
+  /** Returns the plugin that has a class, as a library. */
+  synchronized Optional<Path> pluginWith(String className) throws IOException {
+    String entry = className.replace('.', '/') + ".class";
+    return Packing.pluginsWith(entry, home.resolve("plugins"), scratch).stream().findFirst();
   }
 
   /** Returns the position in {@link #forClient} at which the user's jars begin. */

@@ -27,8 +27,7 @@ import java.util.zip.ZipOutputStream;
 final class Packing {
   private static final LocalDateTime FIXED_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
   private static final String SERVICES = "META-INF/services/";
-  private static final String FILE_SYSTEMS =
-      SERVICES + "org.apache.flink.core.fs.FileSystemFactory";
+  static final String FILE_SYSTEMS = SERVICES + "org.apache.flink.core.fs.FileSystemFactory";
 
   private Packing() {}
 
@@ -55,21 +54,21 @@ final class Packing {
   }
 
   /**
-   * Writes a library for each plugin of Flink that has a file system, in the form that the package
-   * {@code io.cairn.flink.adapter.plugin} reads. Other plugins, such as metric reporters, are left
-   * out, because they would never be loaded.
+   * Writes a library for each plugin of Flink that has an entry, in the form that the package
+   * {@code io.cairn.flink.adapter.plugin} reads. A library that is in the target already is kept.
    *
    * @param plugins Flink's directory with a directory for each plugin. It may be missing.
    */
-  static List<Path> fileSystemPlugins(Path plugins, Path target) throws IOException {
+  static List<Path> pluginsWith(String entry, Path plugins, Path target) throws IOException {
     List<Path> libraries = new ArrayList<>();
     if (Files.isDirectory(plugins)) {
       try (Stream<Path> all = Files.list(plugins)) {
         for (Path plugin : all.sorted().toList()) {
           List<Path> jars = FlinkJars.jarsIn(plugin, false);
           String name = String.valueOf(plugin.getFileName());
-          if (hasFileSystem(jars)) {
-            libraries.add(plugin(name, jars, target.resolve("plugin-" + name + ".jar")));
+          Path library = target.resolve("plugin-" + name + ".jar");
+          if (has(jars, entry)) {
+            libraries.add(Files.exists(library) ? library : plugin(name, jars, library));
           }
         }
       }
@@ -77,10 +76,10 @@ final class Packing {
     return libraries;
   }
 
-  private static boolean hasFileSystem(List<Path> jars) throws IOException {
+  private static boolean has(List<Path> jars, String entry) throws IOException {
     for (Path jar : jars) {
       try (ZipFile file = open(jar)) {
-        if (file.getEntry(FILE_SYSTEMS) != null) {
+        if (file.getEntry(entry) != null) {
           return true;
         }
       }

@@ -91,6 +91,11 @@ public final class RecordingBridge {
     return 1;
   }
 
+  /** Returns the plugin that has a factory of metric reporters, as a library. */
+  public Optional<Path> reporterPlugin(String factory) throws IOException {
+    return jars.pluginWith(factory);
+  }
+
   /** Says that the job has finished. */
   public String state(long id) {
     return "FINISHED";

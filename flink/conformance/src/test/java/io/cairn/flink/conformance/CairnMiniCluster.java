@@ -7,6 +7,7 @@ import io.cairn.api.JobDefinitionException;
 import io.cairn.flink.InProcessCluster;
 import io.cairn.flink.adapter.client.CairnExecutor;
 import io.cairn.flink.adapter.control.Outcome;
+import io.cairn.flink.adapter.plan.FlinkIds;
 import io.cairn.flink.adapter.secret.PlainSecrets;
 import io.cairn.local.RestartingJob;
 import java.io.IOException;
@@ -187,7 +188,11 @@ public final class CairnMiniCluster {
     try {
       ClassLoader loader = Thread.currentThread().getContextClassLoader();
       JobClient client = new CairnExecutor(on).execute(graph, settings, loader).get();
-      JOBS.put(id, new Job(id, client, on, client.getJobID().getUpperPart()));
+      long number = on.jobs().size();
+      while (!FlinkIds.jobId(on.identity(number)).equals(client.getJobID())) {
+        number--;
+      }
+      JOBS.put(id, new Job(id, client, on, number));
       return completedFuture(new JobSubmissionResult(id));
     } catch (JobDefinitionException refused) {
       obstacle = "refused: " + refused.getMessage();

@@ -2,6 +2,7 @@ package io.cairn.flink.adapter.client;
 
 import io.cairn.flink.adapter.control.ClientRequest;
 import io.cairn.flink.adapter.control.Outcome;
+import io.cairn.flink.adapter.plan.FlinkIds;
 import io.cairn.flink.adapter.version.FlinkInterfaces;
 import java.io.IOException;
 import java.util.Map;
@@ -35,33 +36,37 @@ final class CairnJobClient implements JobClient, FlinkInterfaces.Coordination {
 
   private final Cluster cluster;
   private final long job;
+  private final JobID id;
   private final ClassLoader loader;
   private final long startNanos = System.nanoTime();
 
-  CairnJobClient(Cluster cluster, long job, ClassLoader loader) {
+  CairnJobClient(Cluster cluster, long job, ClassLoader loader) throws InterruptedException {
+    this.id = FlinkIds.jobId(cluster.identity(job));
     this.loader = loader;
     this.cluster = cluster;
     this.job = job;
   }
 
-  /** Returns an id whose hexadecimal digits are the number of the job in Cairn. */
+  /** Returns the id that the job's operators see. */
   @Override
   public JobID getJobID() {
-    return new JobID(0, job);
+    return id;
   }
 
   @Override
   public CompletableFuture<JobStatus> getJobStatus() {
-    return inBackground(
-        () ->
-            switch (cluster.state(job)) {
-              case "SUBMITTED", "DEPLOYING" -> JobStatus.CREATED;
-              case "RUNNING", "STOPPING" -> JobStatus.RUNNING;
-              case "FINISHED" -> JobStatus.FINISHED;
-              case "FAILED" -> JobStatus.FAILED;
-              case "CANCELLED" -> JobStatus.CANCELED;
-              default -> JobStatus.RESTARTING;
-            });
+    return inBackground(() -> statusOf(cluster.state(job)));
+  }
+
+  static JobStatus statusOf(String state) {
+    return switch (state) {
+      case "SUBMITTED", "DEPLOYING" -> JobStatus.CREATED;
+      case "RUNNING", "STOPPING" -> JobStatus.RUNNING;
+      case "FINISHED" -> JobStatus.FINISHED;
+      case "FAILED" -> JobStatus.FAILED;
+      case "CANCELLED" -> JobStatus.CANCELED;
+      default -> JobStatus.RESTARTING;
+    };
   }
 
   @Override
@@ -197,11 +202,11 @@ final class CairnJobClient implements JobClient, FlinkInterfaces.Coordination {
         getJobID(), 0, (Map<String, OptionalFailure<Object>>) Outcome.read(outcome, loader));
   }
 
-  private static <T> CompletableFuture<T> unsupported(String message) {
+  static <T> CompletableFuture<T> unsupported(String message) {
     return CompletableFuture.failedFuture(new UnsupportedOperationException(message));
   }
 
-  private <T> CompletableFuture<T> inBackground(Callable<T> call) {
+  static <T> CompletableFuture<T> inBackground(Callable<T> call) {
     CompletableFuture<T> result = new CompletableFuture<>();
     Runnable complete =
         () -> {
@@ -211,7 +216,7 @@ final class CairnJobClient implements JobClient, FlinkInterfaces.Coordination {
             result.completeExceptionally(e);
           }
         };
-    Thread thread = new Thread(complete, "cairn-client-of-job-" + job);
+    Thread thread = new Thread(complete, "cairn-client");
     thread.setDaemon(true);
     thread.start();
     return result;

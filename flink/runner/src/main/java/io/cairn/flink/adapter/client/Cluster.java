@@ -33,6 +33,14 @@ public interface Cluster {
     return OptionalLong.empty();
   }
 
+  default String identity(long job) throws InterruptedException {
+    return "/" + job;
+  }
+
+  default Optional<Path> reporterPlugin(String factory) throws IOException {
+    return Optional.empty();
+  }
+
   String state(long job) throws InterruptedException;
 
   void awaitFinished(long job) throws InterruptedException;
@@ -61,7 +69,7 @@ public interface Cluster {
   void warn(String line);
 
   /** Returns a proxy that forwards each call to the bridge's method with the same signature. */
-  static Cluster of(Object bridge) {
+  static ManagedCluster of(Object bridge) {
     InvocationHandler forward =
         (proxy, method, arguments) -> {
           try {
@@ -75,8 +83,8 @@ public interface Cluster {
             throw e.getTargetException();
           }
         };
-    return (Cluster)
+    return (ManagedCluster)
         Proxy.newProxyInstance(
-            Cluster.class.getClassLoader(), new Class<?>[] {Cluster.class}, forward);
+            Cluster.class.getClassLoader(), new Class<?>[] {ManagedCluster.class}, forward);
   }
 }

@@ -32,7 +32,7 @@ final class Connections {
    * The connections, by their options. A program's jobs share a connection, so that each notice to
    * the user is printed only once.
    */
-  private static final Map<List<String>, Cluster> CLUSTERS = new HashMap<>();
+  private static final Map<List<String>, ManagedCluster> CLUSTERS = new HashMap<>();
 
   private static final Map<String, ClassLoader> INSTALLATIONS = new HashMap<>();
 
@@ -43,7 +43,7 @@ final class Connections {
    *
    * @throws JobDefinitionException if Cairn's installation is not found
    */
-  static synchronized Cluster to(Configuration settings) {
+  static synchronized ManagedCluster to(Configuration settings) {
     List<String> options = new ArrayList<>();
     new TreeMap<>(settings.toMap())
         .forEach(
@@ -64,7 +64,7 @@ final class Connections {
     return CLUSTERS.computeIfAbsent(options, same -> connect(home, options));
   }
 
-  private static Cluster connect(String home, List<String> options) {
+  private static ManagedCluster connect(String home, List<String> options) {
     ClassLoader loader =
         home.isEmpty()
             ? Connections.class.getClassLoader()

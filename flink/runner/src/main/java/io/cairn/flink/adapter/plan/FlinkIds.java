@@ -16,7 +16,15 @@ public final class FlinkIds {
 
   /** Returns Flink's id of the job. It stays the same over restarts and rescales. */
   public static JobID jobId(TaskContext task) {
-    UUID hash = UUID.nameUUIDFromBytes((task.clusterId() + "/" + task.jobId()).getBytes(UTF_8));
+    return jobId(task.clusterId() + "/" + task.jobId());
+  }
+
+  /**
+   * Returns Flink's id of the job with the identity {@code CLUSTER/JOB}. Sinks store this id, so
+   * the calculation must never change.
+   */
+  public static JobID jobId(String identity) {
+    UUID hash = UUID.nameUUIDFromBytes(identity.getBytes(UTF_8));
     return new JobID(hash.getLeastSignificantBits(), hash.getMostSignificantBits());
   }
 

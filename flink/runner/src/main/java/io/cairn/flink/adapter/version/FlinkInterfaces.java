@@ -1,6 +1,9 @@
 package io.cairn.flink.adapter.version;
 
 import java.util.concurrent.CompletableFuture;
+import org.apache.flink.api.common.JobID;
+import org.apache.flink.client.deployment.ClusterDescriptor;
+import org.apache.flink.client.program.ClusterClient;
 import org.apache.flink.events.EventBuilder;
 import org.apache.flink.runtime.event.WatermarkEvent;
 import org.apache.flink.runtime.metrics.MetricRegistry;
@@ -8,6 +11,7 @@ import org.apache.flink.runtime.metrics.groups.AbstractMetricGroup;
 import org.apache.flink.runtime.operators.coordination.CoordinationRequest;
 import org.apache.flink.runtime.operators.coordination.CoordinationRequestGateway;
 import org.apache.flink.runtime.operators.coordination.CoordinationResponse;
+import org.apache.flink.streaming.api.graph.ExecutionPlan;
 import org.apache.flink.streaming.api.operators.Output;
 import org.apache.flink.streaming.runtime.io.PushingAsyncDataInput;
 import org.apache.flink.traces.SpanBuilder;
@@ -57,4 +61,27 @@ public final class FlinkInterfaces {
       return askCoordinator(operator, request);
     }
   }
+
+  /** A client of a cluster that takes its jobs only through an executor. */
+  public interface Client extends ClusterClient<String> {
+    /** Does the same as {@link Coordination#askCoordinator} for one job of the cluster. */
+    CompletableFuture<CoordinationResponse> askCoordinator(
+        JobID job, String operator, CoordinationRequest request);
+
+    @Override
+    default CompletableFuture<CoordinationResponse> sendCoordinationRequest(
+        JobID job, String operator, CoordinationRequest request) {
+      return askCoordinator(job, operator, request);
+    }
+
+    @Override
+    default CompletableFuture<JobID> submitJob(ExecutionPlan job) {
+      return CompletableFuture.failedFuture(
+          new UnsupportedOperationException(
+              "Cairn plans a job itself; execute the program with the target cairn"));
+    }
+  }
+
+  /** The descriptor of a cluster that Flink cannot deploy. */
+  public interface Descriptor extends ClusterDescriptor<String> {}
 }
