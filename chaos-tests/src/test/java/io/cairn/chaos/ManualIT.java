@@ -59,7 +59,7 @@ class ManualIT {
           Map.entry("bin/cairn demo", "DemoIT"),
           Map.entry("cairn flink ", "needs Flink: FlinkArchiveIT, FlinkCommandsIT"),
           Map.entry("cairn chaos --flink", "needs Flink: FlinkCommandsIT"),
-          Map.entry("bin/flink run", "needs Flink: FlinkCommandsIT"),
+          Map.entry("FLINK_HOME/bin/", "needs Flink: FlinkToolsIT"),
           Map.entry("bin/bench", "hours"),
           Map.entry("bin/chaos", "a run of its own in CI"),
           Map.entry("bin/simulate", "a run of its own in CI"),

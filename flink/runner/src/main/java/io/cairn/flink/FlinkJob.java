@@ -78,7 +78,8 @@ public final class FlinkJob implements Job {
   private static BareTraits controlTraits(Plan plan) {
     int slotGroup = plan.slotGroup(plan.vertices().get(0));
     try {
-      return new BareTraits(slotGroup, true, plan.restartsRegions(), describe(plan), plan.beginsAgain());
+      return new BareTraits(
+          slotGroup, true, plan.restartsRegions(), describe(plan), plan.beginsAgain());
     } catch (NoSuchMethodError e) { // The agent is of release 0.5.0.
       return new BareTraits(slotGroup, true, plan.restartsRegions(), describe(plan));
     }

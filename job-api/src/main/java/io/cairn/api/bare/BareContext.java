@@ -141,6 +141,11 @@ public interface BareContext {
     throw writtenForAnEarlierRelease();
   }
 
+  /** Returns what Cairn measures of the task and its job. */
+  default BareMeasurements measurements() {
+    throw writtenForAnEarlierRelease();
+  }
+
   /** Cairn implements every method. The defaults let a context written for 0.4.0 compile. */
   private static UnsupportedOperationException writtenForAnEarlierRelease() {
     return new UnsupportedOperationException("this context was written for Cairn 0.4.0");

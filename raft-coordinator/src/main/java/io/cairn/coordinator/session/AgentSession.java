@@ -227,6 +227,11 @@ final class AgentSession {
       reply.setStay(heartbeat.getStopping() && StoppingAgents.shouldStay(state, agent()));
       reply.addAllProbedPeers(ProbeMessages.peersOf(agent(), state));
       libraries.addTo(reply, state);
+      entries.each(
+          heartbeat.getWatchedJobsList(),
+          job ->
+              StatisticsMessages.of(new JobId(job), agent(), state)
+                  .ifPresent(reply::addStatistics));
       InspectionMessages.addTo(reply, agent(), heartbeat, progress, state);
       if (!ProbeMessages.isSpared(agent(), state)) {
         for (JobPlans.Question asked : progress.plans().next(agent())) {

@@ -3,11 +3,13 @@ package io.cairn.agent.app;
 import io.cairn.agent.channel.DataAddress;
 import io.cairn.agent.channel.DataConnections;
 import io.cairn.agent.code.JarPrefetch;
+import io.cairn.agent.runtime.WatchedJobs;
 import io.cairn.agent.session.SessionListener;
 import io.cairn.agent.snapshot.Copier;
 import io.cairn.agent.snapshot.SnapshotId;
 import io.cairn.agent.snapshot.SnapshotPipeline;
 import io.cairn.agent.tap.Taps;
+import io.cairn.api.bare.BareStatistics;
 import io.cairn.process.ExitCode;
 import io.cairn.process.FaultHandler;
 import io.cairn.process.logging.LogFields;
@@ -23,6 +25,7 @@ import io.cairn.protocol.v1.Follow;
 import io.cairn.protocol.v1.HostedAttempt;
 import io.cairn.protocol.v1.JobCopies;
 import io.cairn.protocol.v1.JobLine;
+import io.cairn.protocol.v1.JobStatistics;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.KeptSnapshots;
 import io.cairn.protocol.v1.KeyAnswer;
@@ -41,7 +44,9 @@ import io.cairn.protocol.v1.UploadProgress;
 import io.cairn.protocol.v1.Welcome;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -84,6 +89,7 @@ final class AgentSessionListener implements SessionListener {
   private final ProgressToReport activity;
   private final JobQuestions questions;
   private final Taps taps;
+  private final WatchedJobs watched;
   private final KeyQuestions keys;
   private final ClientQuestions clients;
   private final Diagnostics diagnostics;
@@ -129,6 +135,7 @@ final class AgentSessionListener implements SessionListener {
         new ProgressToReport(System::nanoTime, jobs::activity, jobs::activityOnProbation);
     this.taps = new Taps(jobs::tapPoints, System::nanoTime);
     this.keys = services.keys();
+    this.watched = services.runtime().metrics().watched();
     this.clients = services.clients();
     this.diagnostics = services.diagnostics();
     this.questions = new JobQuestions(services.jars(), VersionCheck.on(services));
@@ -362,6 +369,23 @@ final class AgentSessionListener implements SessionListener {
   @Override
   public List<TapSamples> samples() {
     return taps.samples();
+  }
+
+  @Override
+  public List<Long> watchedJobs() {
+    return watched.ids();
+  }
+
+  @Override
+  public void statistics(List<JobStatistics> all) {
+    Map<Long, BareStatistics> byJob = new HashMap<>();
+    for (JobStatistics job : all) {
+      byJob.put(
+          job.getJobId(),
+          new BareStatistics(
+              job.getState(), job.getSinceMillis(), job.getCheckpointPath(), job.getNumbersMap()));
+    }
+    watched.heard(byJob);
   }
 
   @Override

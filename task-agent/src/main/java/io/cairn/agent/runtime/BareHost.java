@@ -1,13 +1,18 @@
 package io.cairn.agent.runtime;
 
 import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.task.TaskIdentity;
 import io.cairn.agent.task.TaskSnapshots;
 import io.cairn.agent.task.bare.BareMachine;
 import io.cairn.agent.task.exchange.AligningTask;
+import io.cairn.api.bare.BareMeasurements;
+import io.cairn.api.bare.BareStatistics;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,5 +87,36 @@ record BareHost(
   @Override
   public boolean hasOrders() {
     return inbox.hasOrders();
+  }
+
+  @Override
+  public BareMeasurements measurements(
+      TaskIdentity identity, Supplier<BareMeasurements.Aligned> alignment) {
+    return new BareMeasurements() {
+      @Override
+      public String agentId() {
+        return identity.spec().places().get(task).agentId();
+      }
+
+      @Override
+      public long idleNanos() {
+        return inbox.waited().idleNanos();
+      }
+
+      @Override
+      public long blockedNanos() {
+        return inbox.waited().blockedNanos();
+      }
+
+      @Override
+      public Aligned alignment() {
+        return alignment.get();
+      }
+
+      @Override
+      public Supplier<Optional<BareStatistics>> statistics() {
+        return services.metrics().watched().statisticsOf(identity.spec().jobId());
+      }
+    };
   }
 }

@@ -2,6 +2,7 @@ package io.cairn.agent.runtime;
 
 import io.cairn.agent.task.TaskIdentity;
 import io.cairn.api.TaskMetrics;
+import io.cairn.api.bare.BareMeasurements;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.distribution.TimeWindowMax;
@@ -114,9 +115,10 @@ final class TaskMeters implements TaskMetrics, AutoCloseable {
     all.remove(this);
   }
 
-  private static final class Counted implements Counter, Metric {
+  private static final class Counted implements Counter, BareMeasurements.FallingCounter, Metric {
     private final String shown;
     private final LongAdder sum = new LongAdder();
+    private volatile String type = "counter";
 
     Counted(String name) {
       this.shown = NAMES.name(PREFIX + name, Meter.Type.COUNTER) + "_total";
@@ -128,6 +130,12 @@ final class TaskMeters implements TaskMetrics, AutoCloseable {
     }
 
     @Override
+    public void subtract(long less) {
+      type = "gauge";
+      sum.add(-less);
+    }
+
+    @Override
     public String kind() {
       return "counter";
     }
@@ -135,7 +143,7 @@ final class TaskMeters implements TaskMetrics, AutoCloseable {
     @Override
     public List<UserMetrics.Sample> samples(String labels) {
       String value = Double.toString((double) sum.sum());
-      return List.of(new UserMetrics.Sample(shown, "counter", shown, labels, value));
+      return List.of(new UserMetrics.Sample(shown, type, shown, labels, value));
     }
   }
 

@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class UserMetrics {
   private final Set<TaskMeters> tasks = ConcurrentHashMap.newKeySet();
+  private final WatchedJobs watched = new WatchedJobs(System::nanoTime);
 
   /**
    * One line of the metrics page.
@@ -32,6 +33,11 @@ public final class UserMetrics {
     String use() {
       return type + " " + family;
     }
+  }
+
+  /** Returns the jobs that report the leader's statistics among their own metrics. */
+  public WatchedJobs watched() {
+    return watched;
   }
 
   void add(TaskMeters task) {

@@ -37,6 +37,7 @@ final class HeartbeatContent {
         AgentHeartbeat.newBuilder()
             .addAllHosted(agent.hosted())
             .addAllKept(agent.kept())
+            .addAllWatchedJobs(agent.watchedJobs())
             .setStuckTasks(agent.stuckTasks())
             .setDiskFull(agent.diskFull())
             .setMemoryShortage(agent.memoryShortage())

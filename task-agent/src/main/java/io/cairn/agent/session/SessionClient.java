@@ -328,6 +328,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
         listener.questions(message.getHeartbeatReply().getPlansList());
         listener.probeLinks(message.getHeartbeatReply().getProbedPeersList());
         listener.taps(message.getHeartbeatReply().getTapsList());
+        listener.statistics(message.getHeartbeatReply().getStatisticsList());
         listener.keyQuestions(message.getHeartbeatReply().getKeysList());
         listener.clientQuestions(message.getHeartbeatReply().getClientQuestionsList());
         if (message.getHeartbeatReply().hasLibraries()) {

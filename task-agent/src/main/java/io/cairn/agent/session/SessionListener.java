@@ -11,6 +11,7 @@ import io.cairn.protocol.v1.Follow;
 import io.cairn.protocol.v1.HostedAttempt;
 import io.cairn.protocol.v1.JobCopies;
 import io.cairn.protocol.v1.JobLine;
+import io.cairn.protocol.v1.JobStatistics;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.KeptSnapshots;
 import io.cairn.protocol.v1.KeyAnswer;
@@ -198,6 +199,14 @@ public interface SessionListener {
   default boolean hasClient() {
     return false;
   }
+
+  /** Returns the jobs whose statistics the agent wants. */
+  default List<Long> watchedJobs() {
+    return List.of();
+  }
+
+  /** Passes on the leader's answer to {@link #watchedJobs}. */
+  default void statistics(List<JobStatistics> all) {}
 
   /** Returns the progress of the running uploads. */
   List<UploadProgress> progress();

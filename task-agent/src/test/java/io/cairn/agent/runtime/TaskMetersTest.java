@@ -14,6 +14,7 @@ import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
 import io.cairn.api.Serializers;
 import io.cairn.api.TaskMetrics;
+import io.cairn.api.bare.BareMeasurements;
 import io.cairn.api.generator.GeneratorSource;
 import io.cairn.process.metrics.Metrics;
 import io.cairn.protocol.FormatLevel;
@@ -65,6 +66,20 @@ class TaskMetersTest {
     UserMetrics userMetrics = new UserMetrics();
     metrics.append(userMetrics::page);
     return userMetrics;
+  }
+
+  @Test
+  void aCounterOfFlinkThatGoesDownKeepsItsName() {
+    UserMetrics all = new UserMetrics();
+    try (TaskMeters meters = new TaskMeters(all, task())) {
+      meters.counter("open").add(50);
+      ((BareMeasurements.FallingCounter) meters.counter("open")).subtract(48);
+      assertEquals(
+          List.of(
+              "# TYPE cairn_user_open_total gauge",
+              "cairn_user_open_total{job_id=\"7\",task=\"numbers/0\"} 2.0"),
+          all.page().lines().toList());
+    }
   }
 
   @Test

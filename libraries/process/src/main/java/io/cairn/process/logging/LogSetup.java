@@ -49,6 +49,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     // checkpoint storage that Cairn has replaced. Its connectors say which splits they read.
     context.getLogger("org.apache.flink").setLevel(root.getLevel());
     context.getLogger("org.apache.flink.connector").setLevel(level("cairn.log.jobs", Level.INFO));
+    // Its metric reporters say which ports they have, and one of them reports to the log.
+    context.getLogger("org.apache.flink.metrics").setLevel(level("cairn.log.jobs", Level.INFO));
     // Flink's committers register the same metric at each checkpoint, and get a warning each time.
     context.getLogger("org.apache.flink.metrics.MetricGroup").setLevel(Level.ERROR);
     // While another coordinator is down, the next two loggers report the failed connection several

@@ -4,6 +4,7 @@ import io.cairn.agent.task.StoreContext;
 import io.cairn.agent.task.TaskSnapshots;
 import io.cairn.agent.task.exchange.Alignment;
 import io.cairn.agent.task.exchange.Elements;
+import io.cairn.api.bare.BareMeasurements;
 import io.cairn.api.bare.BarrierKind;
 import io.cairn.storage.entries.OperatorStateNames;
 import java.util.concurrent.CompletableFuture;
@@ -59,5 +60,9 @@ final class BareCut {
     task.snapshots().prepared();
     sendBarrier();
     task.snapshots().begin(checkpointId, alignment, CompletableFuture.completedFuture(null));
+  }
+
+  BareMeasurements.Aligned aligned() {
+    return new BareMeasurements.Aligned(checkpointId, alignment.nanos(), alignment.bytes());
   }
 }

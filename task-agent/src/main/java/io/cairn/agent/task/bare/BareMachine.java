@@ -23,6 +23,7 @@ import io.cairn.agent.task.exchange.Elements;
 import io.cairn.agent.task.time.ChainWatermark;
 import io.cairn.agent.task.time.WatermarkValues;
 import io.cairn.api.OperatorCode;
+import io.cairn.api.bare.BareMeasurements;
 import io.cairn.api.bare.BareOperator;
 import io.cairn.api.bare.BareStatus;
 import io.cairn.api.bare.BarrierKind;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,6 +135,9 @@ public final class BareMachine implements Machine {
 
     /** Reports that a source gives a checkpoint up. */
     void declined(long checkpointId, String reason);
+
+    /** Returns what the agent measures of the task. */
+    BareMeasurements measurements(TaskIdentity task, Supplier<BareMeasurements.Aligned> alignment);
 
     /** Keeps bytes for the job's client. */
     void result(byte[] result);

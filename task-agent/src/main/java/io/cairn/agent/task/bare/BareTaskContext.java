@@ -5,6 +5,7 @@ import io.cairn.agent.task.StoreContext;
 import io.cairn.agent.task.TaskIdentity;
 import io.cairn.api.TaskContext;
 import io.cairn.api.bare.BareContext;
+import io.cairn.api.bare.BareMeasurements;
 import io.cairn.api.bare.BareOutput;
 import io.cairn.api.bare.RowStore;
 import io.cairn.api.bare.StoredJob;
@@ -155,5 +156,13 @@ final class BareTaskContext implements BareContext {
   @Override
   public boolean mayLoseWork() {
     return identity.spec().inherited().mayLoseUnclaimed(identity.plan().nodes().get(0).id());
+  }
+
+  @Override
+  public BareMeasurements measurements() {
+    return parts
+        .host()
+        .measurements(
+            identity, () -> Objects.requireNonNull(cutting.get(), "no barrier is due").aligned());
   }
 }

@@ -1,6 +1,7 @@
 package io.cairn.flink.adapter.client;
 
 import io.cairn.api.JobDefinitionException;
+import io.cairn.flink.adapter.metrics.ReporterSettings;
 import io.cairn.flink.adapter.plan.CairnIds;
 import io.cairn.flink.adapter.plan.ChildFirst;
 import io.cairn.flink.adapter.plan.Consequences;
@@ -79,7 +80,8 @@ public final class CairnExecutor implements PipelineExecutor {
       FormerChains former =
           new FormerChains(cluster.formerChains(CairnIds.jobName(graph.getJobName()), savepoint));
       plan = Planner.plan(graph, planned, withJars, former);
-      secrets.finish(plan.submission().ignoredSettings());
+      secrets.finish(plan.submission().ignoredSettings(), cluster::warn);
+      jars.addAll(reporterPlugins(plan, withJars));
     }
     Plan.Submission submission = plan.submission();
     cluster.ignored(submission.ignoredSettings());
@@ -115,6 +117,25 @@ public final class CairnExecutor implements PipelineExecutor {
     Map<String, byte[]> all = new HashMap<>(ChildFirst.resources(plan.jobConfiguration()));
     all.put(PlanFile.RESOURCE, PlanFile.write(plan));
     return all;
+  }
+
+  /**
+   * Returns the plugins of the job's metric reporters. Flink's other reporters are not uploaded.
+   */
+  private List<Path> reporterPlugins(Plan plan, ClassLoader classes) {
+    List<Path> plugins = new ArrayList<>();
+    for (ReporterSettings reporter : ReporterSettings.of(plan.jobConfiguration())) {
+      if (classes.getResource(reporter.factory().replace('.', '/') + ".class") == null) {
+        try {
+          cluster
+              .reporterPlugin(reporter.factory())
+              .ifPresentOrElse(plugins::add, () -> cluster.warn(reporter.missing()));
+        } catch (IOException e) {
+          cluster.warn("the metric reporter '" + reporter + "' does not run: " + e.getMessage());
+        }
+      }
+    }
+    return plugins;
   }
 
   private static String withoutCheckpoints(String why) {

@@ -3,6 +3,7 @@ package io.cairn.flink.adapter.control;
 import io.cairn.api.bare.BareContext;
 import io.cairn.flink.adapter.control.Message.Kind;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -140,6 +141,13 @@ public final class ControlClient
       byte[] serialized = InstantiationUtil.serializeObject(new HashMap<>(accumulators));
       send(Message.of(Kind.ACCUMULATORS, 0, serialized));
     }
+  }
+
+  /** Reports the bytes that were read while the barriers of a checkpoint were aligned. */
+  public void aligned(long checkpointId, long bytes) {
+    send(
+        Message.of(
+            Kind.ALIGNED, checkpointId, ByteBuffer.allocate(Long.BYTES).putLong(bytes).array()));
   }
 
   /** Reports that the operators have been closed, and with them each {@code OutputFormat}. */

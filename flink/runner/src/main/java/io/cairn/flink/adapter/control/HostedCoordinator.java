@@ -16,13 +16,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntPredicate;
 import org.apache.flink.api.common.JobID;
-import org.apache.flink.metrics.MetricGroup;
 import org.apache.flink.metrics.groups.OperatorCoordinatorMetricGroup;
 import org.apache.flink.runtime.checkpoint.CheckpointCoordinator;
 import org.apache.flink.runtime.executiongraph.ExecutionAttemptID;
 import org.apache.flink.runtime.jobgraph.OperatorID;
 import org.apache.flink.runtime.messages.Acknowledge;
 import org.apache.flink.runtime.metrics.groups.InternalOperatorCoordinatorMetricGroup;
+import org.apache.flink.runtime.metrics.groups.JobManagerJobMetricGroup;
 import org.apache.flink.runtime.operators.coordination.CoordinatorStore;
 import org.apache.flink.runtime.operators.coordination.OperatorCoordinator;
 import org.apache.flink.runtime.operators.coordination.OperatorEvent;
@@ -66,7 +66,7 @@ final class HostedCoordinator {
       MainThread mainThread,
       SubtaskSender outbox,
       CoordinatorStore store,
-      MetricGroup metrics) {}
+      JobManagerJobMetricGroup metrics) {}
 
   private final Services services;
   private final Vertex vertex;
@@ -329,7 +329,8 @@ final class HostedCoordinator {
 
   private final class Context implements OperatorCoordinator.Context {
     private final OperatorCoordinatorMetricGroup metrics =
-        new InternalOperatorCoordinatorMetricGroup(services.metrics());
+        new InternalOperatorCoordinatorMetricGroup(
+            services.metrics().getOrAddOperator(vertex.flinkId(), vertex.name(), operator, name));
 
     @Override // since Flink 2
     public JobID getJobID() {

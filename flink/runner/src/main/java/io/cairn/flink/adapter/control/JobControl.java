@@ -6,6 +6,7 @@ import io.cairn.api.bare.BareContext;
 import io.cairn.api.bare.BarrierKind;
 import io.cairn.flink.adapter.control.ControlState.Chain;
 import io.cairn.flink.adapter.control.Message.Kind;
+import io.cairn.flink.adapter.metrics.JobReporters;
 import io.cairn.flink.adapter.operatorstate.SnapshotSlot;
 import io.cairn.flink.adapter.plan.ChainedOperator;
 import io.cairn.flink.adapter.plan.FlinkIds;
@@ -16,6 +17,7 @@ import io.cairn.flink.adapter.savepoint.FlinkSavepoint;
 import io.cairn.flink.adapter.secret.Secrets;
 import io.cairn.flink.adapter.version.FlinkApi;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,8 +28,9 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.flink.metrics.groups.UnregisteredMetricsGroup;
 import org.apache.flink.runtime.jobgraph.OperatorID;
+import org.apache.flink.runtime.metrics.groups.JobManagerJobMetricGroup;
+import org.apache.flink.runtime.metrics.groups.UnregisteredMetricGroups;
 import org.apache.flink.runtime.operators.coordination.AcknowledgeCheckpointEvent;
 import org.apache.flink.runtime.operators.coordination.CoordinatorStoreImpl;
 import org.apache.flink.runtime.operators.coordination.OperatorEvent;
@@ -76,6 +79,8 @@ final class JobControl {
   private final Map<Object, CompletableFuture<byte[]>> unanswered = new ConcurrentHashMap<>();
 
   private final ClientService client;
+  private final Optional<JobReporters> reporters;
+  private final JobManagerJobMetricGroup metrics;
   private @Nullable JobCheckpoints checkpoints;
   private boolean hasState;
   private long restoredId = Message.NO_CHECKPOINT;
@@ -102,6 +107,11 @@ final class JobControl {
             .operatorState(
                 StoredLayout.STATE, Serializers.bytes(), OperatorState.Redistribution.SPLIT);
     client = new ClientService(plan, coordinators, outbox, loader);
+    reporters = JobReporters.of(plan, context, loader);
+    metrics =
+        reporters
+            .map(JobReporters::newJobGroup)
+            .orElseGet(UnregisteredMetricGroups::createUnregisteredJobManagerJobMetricGroup);
   }
 
   /** Restores and starts the coordinators. */
@@ -120,12 +130,7 @@ final class JobControl {
             hasState || plan.takesCheckpoints());
     var services =
         new HostedCoordinator.Services(
-            context.task(),
-            loader,
-            mainThread,
-            outbox,
-            new CoordinatorStoreImpl(),
-            new UnregisteredMetricsGroup());
+            context.task(), loader, mainThread, outbox, new CoordinatorStoreImpl(), metrics);
     for (Vertex vertex : plan.vertices()) {
       Subtasks heard = new Subtasks(outbox.parallelism(vertex));
       subtasks.add(heard);
@@ -207,6 +212,9 @@ final class JobControl {
           rejoins.get(vertexIndex).snapshotTaken(subtask, message.number(), message.payload());
         }
       }
+      case ALIGNED ->
+          reporters.ifPresent(
+              all -> all.aligned(message.number(), ByteBuffer.wrap(message.payload()).getLong()));
       case RESULT -> client.rowsArrived(message);
       case ACCUMULATORS -> client.accumulatorsArrived(vertexIndex, subtask, message.payload());
       case COORDINATION_REQUEST, AGGREGATE_REQUEST, SPLIT_REQUEST ->
@@ -415,5 +423,6 @@ final class JobControl {
   void close() {
     closeMainThread();
     coordinators.close();
+    metrics.close();
   }
 }

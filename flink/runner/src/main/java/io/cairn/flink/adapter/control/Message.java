@@ -78,6 +78,10 @@ record Message(Kind kind, long number, OperatorID operator, byte[] payload) {
     END_OF_INPUT,
     /** From a subtask: the serialized accumulators of its operators. */
     ACCUMULATORS,
+    /**
+     * From a subtask: how many bytes it has read while it aligned the checkpoint with that number.
+     */
+    ALIGNED,
     /** From a subtask: its operators have been closed in the regular way. */
     CLOSED,
     /** From a subtask: it has done everything that follows the checkpoint with that number. */

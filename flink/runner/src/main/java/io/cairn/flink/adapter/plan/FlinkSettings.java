@@ -84,6 +84,9 @@ public final class FlinkSettings {
     use(SecurityOptions.KERBEROS_LOGIN_KEYTAB);
     use(SecurityOptions.KERBEROS_LOGIN_PRINCIPAL);
     use(SecurityOptions.KERBEROS_RELOGIN_PERIOD);
+    given.keySet().stream()
+        .filter(key -> key.matches("metrics\\.(reporters|(reporter|scope|latency)\\..+)"))
+        .forEach(used::add);
     use(StateRecoveryOptions.SAVEPOINT_PATH);
     use(StateRecoveryOptions.SAVEPOINT_IGNORE_UNCLAIMED_STATE);
     // Flink's client writes this option even if the user has not set it.

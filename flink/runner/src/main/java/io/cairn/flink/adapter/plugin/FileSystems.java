@@ -2,31 +2,12 @@ package io.cairn.flink.adapter.plugin;
 
 import io.cairn.api.bare.BareContext;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URL;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Iterator;
-import java.util.List;
-import java.util.ServiceLoader;
-import java.util.Set;
-import java.util.TreeSet;
 import org.apache.flink.api.common.io.FileOutputFormat;
 import org.apache.flink.configuration.Configuration;
-import org.apache.flink.configuration.CoreOptions;
 import org.apache.flink.core.fs.FileSystem;
-import org.apache.flink.core.plugin.PluginManager;
-import org.apache.flink.util.TemporaryClassLoaderContext;
 
 /** Configures Flink's file systems, which are static in the class loader of a job. */
 public final class FileSystems {
-  /**
-   * The resource that marks one of the job's libraries as a Flink plugin. Its content is the
-   * plugin's name.
-   */
-  private static final String MARKER = "META-INF/cairn/plugin";
-
   private static boolean initialized;
 
   private FileSystems() {}
@@ -43,7 +24,7 @@ public final class FileSystems {
       throws IOException {
     FileOutputFormat.initDefaultsFromConfiguration(settings);
     if (!initialized) {
-      FileSystem.initialize(settings, plugins(settings, loader));
+      FileSystem.initialize(settings, Plugins.of(settings, loader));
       initialized = true;
     }
   }
@@ -53,32 +34,5 @@ public final class FileSystems {
       throws IOException {
     HadoopLogin.logInOnce(settings, end -> task.onRelease("cairn-kerberos-login", end));
     initializeOnce(settings, loader);
-  }
-
-  /** Returns the plugins among the libraries of a job. */
-  static PluginManager plugins(Configuration settings, ClassLoader job) throws IOException {
-    Set<String> names = new TreeSet<>();
-    for (URL marker : Collections.list(job.getResources(MARKER))) {
-      try (InputStream in = marker.openStream()) {
-        names.add(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-      }
-    }
-    List<String> shared = List.of(CoreOptions.getPluginParentFirstLoaderPatterns(settings));
-    return new Plugins(
-        names.stream().<ClassLoader>map(name -> new PluginLoader(name, job, shared)).toList());
-  }
-
-  private record Plugins(List<ClassLoader> loaders) implements PluginManager {
-    @Override
-    public <P> Iterator<P> load(Class<P> service) {
-      List<P> found = new ArrayList<>();
-      for (ClassLoader loader : loaders) {
-        TemporaryClassLoaderContext context = TemporaryClassLoaderContext.of(loader);
-        try (context) {
-          ServiceLoader.load(service, loader).forEach(found::add);
-        }
-      }
-      return found.iterator();
-    }
   }
 }

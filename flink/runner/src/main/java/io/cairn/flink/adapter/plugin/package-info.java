@@ -1,5 +1,5 @@
 /**
- * Gives a Flink job the file systems of Flink's directory {@code plugins}, such as S3.
+ * Gives a Flink job the file systems and metric reporters of Flink's directory {@code plugins}.
  *
  * <p>Each plugin needs a class loader of its own, because plugins bring conflicting versions of
  * Hadoop and other libraries. But a job has one flat class path. So {@code cairn flink} repacks

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.streaming.api.graph.StreamGraph;
 import org.apache.flink.streaming.api.graph.StreamNode;
@@ -63,10 +64,15 @@ public final class SecretCheck {
    * @param ignored the keys of the settings that have no effect
    * @throws JobDefinitionException if any other setting held a password
    */
-  public void finish(Collection<String> ignored) {
+  public void finish(Collection<String> ignored, Consumer<String> warnings) {
     blanked.forEach(
         (key, value) -> {
-          if (!ignored.contains(key)) {
+          if (Secrets.isOfReporter(key)) {
+            warnings.accept(
+                key
+                    + " has a secret written out, so its reporter does not get it; write"
+                    + " ${secret:env:NAME}, or give --allow-plain-secrets");
+          } else if (!ignored.contains(key)) {
             PlainSecrets.checkOption("the job's configuration", key, value);
           }
         });

@@ -100,7 +100,7 @@ public final class Secrets {
   public Configuration resolveSettings(Configuration settings) throws IOException {
     Configuration resolved = settings;
     for (Map.Entry<String, String> setting : settings.toMap().entrySet()) {
-      if (setting.getValue().contains(MARKER)) {
+      if (setting.getValue().contains(MARKER) && !isOfReporter(setting.getKey())) {
         resolved = new Configuration(resolved);
         resolved.setString(setting.getKey(), resolveText(setting.getValue()));
       }
@@ -199,6 +199,11 @@ public final class Secrets {
   private static String read(String reference) throws IOException {
     String name = reference.replaceFirst(".*[:/]", "");
     return JobArguments.of(Map.of(name, reference)).secret(name).value();
+  }
+
+  /** A metric reporter resolves its own secrets, because their lack must not fail the job. */
+  static boolean isOfReporter(String key) {
+    return key.startsWith("metrics.reporter.");
   }
 
   static boolean hasReference(byte[] bytes) {

@@ -46,4 +46,12 @@ final class Endpoints {
         .map(one -> new BareEndpoint(one.name(), one.isSink(), one.records().getCount()))
         .toList();
   }
+
+  /** Returns the records of all sinks, or of all sources. */
+  long total(boolean ofSinks) {
+    return all.stream()
+        .filter(one -> one.isSink() == ofSinks)
+        .mapToLong(one -> one.records().getCount())
+        .sum();
+  }
 }

@@ -2,7 +2,9 @@ package io.cairn.flink.adapter.task;
 
 import io.cairn.api.InputProgress;
 import io.cairn.api.TaskMetrics;
+import io.cairn.api.bare.BareMeasurements;
 import io.cairn.api.bare.BareStatus;
+import io.cairn.flink.adapter.metrics.JobReporters;
 import io.cairn.flink.adapter.version.FlinkInterfaces;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,6 +17,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.metrics.Counter;
 import org.apache.flink.metrics.Gauge;
@@ -23,11 +27,15 @@ import org.apache.flink.metrics.Meter;
 import org.apache.flink.metrics.Metric;
 import org.apache.flink.metrics.View;
 import org.apache.flink.runtime.metrics.groups.AbstractMetricGroup;
+import org.apache.flink.runtime.metrics.scope.ScopeFormat;
 import org.apache.flink.runtime.metrics.scope.ScopeFormats;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Copies Flink's metrics to the metrics of Cairn's task. This class is thread-safe.
+ * Copies Flink's metrics to the metrics of Cairn's task, and passes them on to the job's reporters.
+ * This class is thread-safe.
  *
  * <p>Flink registers hundreds of metrics for a subtask, and Cairn's task has room for {@value
  * TaskMetrics#MOST}. So this class leaves out what Cairn measures itself, and rates that follow
@@ -43,6 +51,8 @@ import org.jspecify.annotations.Nullable;
  * late records.
  */
 final class MetricExport implements FlinkInterfaces.Metrics {
+  private static final Logger log = LoggerFactory.getLogger(MetricExport.class);
+
   /** The time between two calls of {@link #publish}, which Flink's meters rely on. */
   static final long INTERVAL_MILLIS = View.UPDATE_INTERVAL_SECONDS * 1_000L;
 
@@ -50,16 +60,13 @@ final class MetricExport implements FlinkInterfaces.Metrics {
   static final int MOST_DETAILS = 30;
 
   /** The number of registered metrics that are remembered, whether or not they are exported. */
-  private static final int MOST_CANDIDATES = 10_000;
+  private static final int MOST_CANDIDATES = 100_000;
 
   /**
    * The maximum length of a metric's name without its suffix. Cairn allows 64 characters, and a
    * suffix such as {@code _p99_12} must fit.
    */
   private static final int MOST_NAME_LENGTH = 56;
-
-  /** The number of components in Flink's default scope of a task or an operator. */
-  private static final int SCOPE_COMPONENTS = 6;
 
   private static final ScopeFormats SCOPES = ScopeFormats.fromConfig(new Configuration());
 
@@ -87,7 +94,9 @@ final class MetricExport implements FlinkInterfaces.Metrics {
           "numBytesInPerSecond",
           "numBytesOutPerSecond",
           "currentInputWatermark",
-          "currentOutputWatermark");
+          "currentOutputWatermark",
+          "currentInput1Watermark",
+          "currentInput2Watermark");
 
   private static final Set<String> DETAIL_GROUPS =
       Set.of("split", "partition", "shardId", "KafkaConsumer", "KafkaProducer", "latency");
@@ -108,6 +117,12 @@ final class MetricExport implements FlinkInterfaces.Metrics {
   private static final int MOST_EXPORTS = TaskMetrics.MOST - 1;
 
   private final TaskMetrics target;
+  private final @Nullable SubtaskReporting reporting;
+
+  /** The limits that have been reached, so that each causes only one warning. */
+  private final Set<Integer> reachedLimits = ConcurrentHashMap.newKeySet();
+
+  private final Map<String, LongSupplier> replaced = new ConcurrentHashMap<>();
   private volatile BareStatus statusOfSource = BareStatus.NONE;
 
   // The next two fields are guarded by the monitor of the map. No metric is read under that
@@ -167,23 +182,46 @@ final class MetricExport implements FlinkInterfaces.Metrics {
       if (counter != null && value.longValue() > counted) {
         counter.add(value.longValue() - counted);
         counted = value.longValue();
+      } else if (value.longValue() < counted
+          && JobReporters.AGENT_MEASURES
+          && counter instanceof BareMeasurements.FallingCounter falling) {
+        falling.subtract(counted - value.longValue());
+        counted = value.longValue();
       } else if (gauge != null) {
         gauge.set(value.doubleValue());
       }
     }
   }
 
-  MetricExport(TaskMetrics target) {
+  MetricExport(TaskMetrics target, @Nullable SubtaskReporting reporting) {
     this.target = target;
+    this.reporting = reporting;
+  }
+
+  /**
+   * Makes Cairn's series count what the chain's source reads or its sinks write, on a side on which
+   * the chain has no edge. Flink's task counts only the records of edges.
+   */
+  void count(Endpoints endpoints, boolean hasInputs, boolean hasOutputs) {
+    if (!hasInputs) {
+      replaced.put(FLINK_RECORDS_IN, () -> endpoints.total(false));
+    }
+    if (!hasOutputs) {
+      replaced.put("flink_num_records_out", () -> endpoints.total(true));
+    }
   }
 
   @Override
   @SuppressWarnings("rawtypes") // as in Flink 1.20
   public void register(Metric metric, String name, AbstractMetricGroup group) {
-    String[] scope = group.getScopeComponents();
-    List<String> path = new ArrayList<>(Arrays.asList(scope));
-    path.subList(0, Math.min(SCOPE_COMPONENTS, scope.length)).clear();
-    boolean ofOperator = group.getAllVariables().containsKey("<operator_id>");
+    if (reporting != null) {
+      reporting.add(metric, name, group);
+    }
+    boolean ofOperator = group.getAllVariables().containsKey("<operator_name>");
+    ScopeFormat format =
+        ofOperator ? getScopeFormats().getOperatorFormat() : getScopeFormats().getTaskFormat();
+    List<String> path = new ArrayList<>(Arrays.asList(group.getScopeComponents()));
+    path.subList(0, Math.min(format.format().split("\\.").length, path.size())).clear();
     boolean wanted =
         !path.isEmpty()
             || (ofOperator ? !OF_EVERY_OPERATOR.contains(name) : OF_TASK.contains(name));
@@ -201,6 +239,9 @@ final class MetricExport implements FlinkInterfaces.Metrics {
   @Override
   @SuppressWarnings("rawtypes") // as in Flink 1.20
   public void unregister(Metric metric, String name, AbstractMetricGroup group) {
+    if (reporting != null) {
+      reporting.reporters().unregister(metric, name, group);
+    }
     synchronized (candidates) {
       Candidate removed = candidates.remove(new Key(group, name));
       if (removed != null) {
@@ -211,6 +252,9 @@ final class MetricExport implements FlinkInterfaces.Metrics {
 
   /** Copies the current values. */
   synchronized void publish() {
+    if (reporting != null) {
+      reporting.sample();
+    }
     List<Candidate> all;
     synchronized (candidates) {
       all = new ArrayList<>(candidates.values());
@@ -220,10 +264,15 @@ final class MetricExport implements FlinkInterfaces.Metrics {
     Set<Metric> updated = Collections.newSetFromMap(new IdentityHashMap<>());
     for (Candidate candidate : all) {
       if (candidate.metric instanceof View view && updated.add(candidate.metric)) {
-        view.update();
+        JobReporters.update(view);
       }
       if (candidate.wanted && (isNameExported(candidate) || hasRoomFor(candidate))) {
-        valuesOf(candidate.metric).forEach((suffix, value) -> export(candidate, suffix, value));
+        valuesOf(candidate).forEach((suffix, value) -> export(candidate, suffix, value));
+      }
+    }
+    for (Export export : exports.values()) {
+      if (export.gauge != null && export.owner.unregistered) {
+        export.gauge.set(Double.NaN); // Its last value would pass for a current one.
       }
     }
     countLateRecords(all);
@@ -256,11 +305,11 @@ final class MetricExport implements FlinkInterfaces.Metrics {
   }
 
   /** Returns the value of the first metric with this name. */
-  private static Optional<Long> valueOf(List<Candidate> all, String name) {
+  private Optional<Long> valueOf(List<Candidate> all, String name) {
     return all.stream()
         .filter(candidate -> candidate.wanted && candidate.name.equals(name))
         .findFirst()
-        .map(candidate -> valuesOf(candidate.metric).get(""))
+        .map(candidate -> valuesOf(candidate).get(""))
         .map(Number::longValue);
   }
 
@@ -272,7 +321,20 @@ final class MetricExport implements FlinkInterfaces.Metrics {
   }
 
   private boolean hasRoomFor(Candidate candidate) {
-    return exports.size() < MOST_EXPORTS && (!candidate.detail || details < MOST_DETAILS);
+    boolean full = exports.size() >= MOST_EXPORTS;
+    if (!full && (!candidate.detail || details < MOST_DETAILS)) {
+      return true;
+    }
+    int limit = full ? MOST_EXPORTS : MOST_DETAILS;
+    if (reachedLimits.add(limit)) {
+      log.warn(
+          "the agent serves at most {} metrics of {}, so it leaves out {} and further ones; a"
+              + " reporter in metrics.reporter.* gets all",
+          limit,
+          full ? "a task" : "a task's splits and clients",
+          candidate.name);
+    }
+    return false;
   }
 
   private void export(Candidate candidate, String suffix, Number value) {
@@ -298,10 +360,11 @@ final class MetricExport implements FlinkInterfaces.Metrics {
   }
 
   /** Returns the numbers that a metric has now, by the suffixes of their names. */
-  private static Map<String, Number> valuesOf(Metric metric) {
+  private Map<String, Number> valuesOf(Candidate candidate) {
+    Metric metric = candidate.metric;
     try {
       if (metric instanceof Counter counter) {
-        return Map.of("", counter.getCount());
+        return Map.of("", replaced.getOrDefault(candidate.name, counter::getCount).getAsLong());
       } else if (metric instanceof Meter meter) {
         return Map.of("", meter.getRate());
       } else if (metric instanceof Histogram histogram) {
@@ -332,7 +395,7 @@ final class MetricExport implements FlinkInterfaces.Metrics {
 
   @Override
   public ScopeFormats getScopeFormats() {
-    return SCOPES;
+    return reporting == null ? SCOPES : reporting.reporters().getScopeFormats();
   }
 
   @Override

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.apache.flink.core.memory.DataInputDeserializer;
 import org.apache.flink.metrics.Counter;
+import org.apache.flink.metrics.MetricGroup;
+import org.apache.flink.runtime.metrics.MetricNames;
 import org.apache.flink.runtime.metrics.groups.TaskIOMetricGroup;
 import org.apache.flink.streaming.api.connector.sink2.CommittableMessage;
 import org.apache.flink.streaming.api.graph.StreamConfig;
@@ -290,5 +292,13 @@ final class NetworkInputs implements ChainInput {
 
   int inputCount() {
     return ports.size();
+  }
+
+  /** Adds the gauges that Flink's task registers for the chain's first operator. */
+  void addWatermarkGauges(MetricGroup operator) {
+    operator.gauge(MetricNames.IO_CURRENT_INPUT_WATERMARK, this::watermarkMillis);
+    for (int i = 0; ports.size() > 1 && i < ports.size(); i++) {
+      operator.gauge(MetricNames.currentInputWatermarkName(i + 1), ports.get(i)::watermarkMillis);
+    }
   }
 }

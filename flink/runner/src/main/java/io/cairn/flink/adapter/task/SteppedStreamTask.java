@@ -133,6 +133,11 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
     restore();
     job.set(CheckpointingOptions.ENABLE_UNALIGNED, false);
     environment.getTaskStateManager().close();
+    environment.getMetricGroup().getIOMetricGroup().markTaskStart();
+    environment
+        .metricExport()
+        .count(
+            endpoints, input instanceof NetworkInputs, !environment.wiring().writers().isEmpty());
     mailbox.checkFailure();
     if (finished && input instanceof NetworkInputs inputs) {
       inputs.endAllChannels();
@@ -191,6 +196,7 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
       environment
           .getMetricGroup()
           .gauge(MetricNames.IO_CURRENT_INPUT_WATERMARK, inputs::watermarkMillis);
+      inputs.addWatermarkGauges(mainOperator.getMetricGroup());
       input = inputs;
     }
   }
@@ -355,6 +361,7 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
    */
   TaskStateSnapshot snapshot(Announcement checkpoint, boolean finished) throws Exception {
     mailbox.checkFailure();
+    environment.snapshotBegins(checkpoint);
     if (checkpoint.cut()) {
       OpenFiles.prepareCut(operatorChain, checkpoint.flinkId());
     } else {

@@ -1,6 +1,8 @@
 package io.cairn.flink.adapter.task;
 
 import io.cairn.api.TaskContext;
+import io.cairn.flink.adapter.control.Announcement;
+import io.cairn.flink.adapter.metrics.JobReporters;
 import io.cairn.flink.adapter.plan.FlinkIds;
 import java.io.IOException;
 import java.util.Map;
@@ -59,7 +61,9 @@ final class SubtaskEnvironment implements Environment {
   private final TaskInfo task;
   private final ExecutionAttemptID attempt;
   private final MachineInfo machine;
+  private final @Nullable SubtaskReporting reporting;
   private final MetricExport metricExport;
+  private final TaskManagerMetricGroup allMetrics;
   private final TaskMetricGroup metrics;
   private final MemoryManager memory;
   private final SharedResources sharedResources = new SharedResources();
@@ -89,12 +93,21 @@ final class SubtaskEnvironment implements Environment {
             FlinkIds.attemptNumber(own));
     attempt = FlinkIds.attemptId(own, wiring.vertex(), own.instance());
     machine = new MachineInfo(settings.job(), wiring.context().scratchDirectory());
-    metricExport = new MetricExport(own.metrics());
+    reporting =
+        JobReporters.of(wiring.plan(), wiring.context(), loader)
+            .map(reporters -> new SubtaskReporting(reporters, wiring.context()))
+            .orElse(null);
+    metricExport = new MetricExport(own.metrics(), reporting);
+    allMetrics =
+        reporting != null
+            ? reporting.reporters().newTaskManagerGroup(metricExport)
+            : TaskManagerMetricGroup.createTaskManagerMetricGroup(
+                metricExport, "cairn", new ResourceID(own.operatorId() + "-" + own.instance()));
     metrics =
-        TaskManagerMetricGroup.createTaskManagerMetricGroup(
-                metricExport, "cairn", new ResourceID(own.operatorId() + "-" + own.instance()))
-            .addJob(job.getJobId(), job.getJobName())
-            .addTask(attempt, task.getTaskName());
+        allMetrics.addJob(job.getJobId(), job.getJobName()).addTask(attempt, task.getTaskName());
+    if (reporting != null) {
+      reporting.addGauges(metrics, wiring.inputChannels() > 0);
+    }
     accumulators = new AccumulatorRegistry(job.getJobId(), attempt);
     memory = MemoryManager.create(settings.managedMemoryBytes(), MemoryManager.DEFAULT_PAGE_SIZE);
     this.loader = new JobClasses(loader, wiring.context());
@@ -122,9 +135,15 @@ final class SubtaskEnvironment implements Environment {
     return metricExport;
   }
 
+  void snapshotBegins(Announcement checkpoint) {
+    if (reporting != null) {
+      reporting.snapshotBegins(checkpoint, wiring.control());
+    }
+  }
+
   /** Releases the services, after the operators have been closed. */
   synchronized void close() throws Exception {
-    IOUtils.closeAll(metrics::close, memory::shutdown, spillFiles, state);
+    IOUtils.closeAll(metrics::close, allMetrics::close, memory::shutdown, spillFiles, state);
   }
 
   @Override

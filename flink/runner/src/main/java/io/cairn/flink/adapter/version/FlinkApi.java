@@ -3,15 +3,23 @@ package io.cairn.flink.adapter.version;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.apache.flink.configuration.Configuration;
+import org.apache.flink.metrics.Metric;
+import org.apache.flink.metrics.MetricGroup;
 import org.apache.flink.runtime.OperatorIDPair;
 import org.apache.flink.runtime.checkpoint.FullyFinishedOperatorState;
 import org.apache.flink.runtime.checkpoint.OperatorState;
 import org.apache.flink.runtime.checkpoint.OperatorSubtaskState;
 import org.apache.flink.runtime.jobgraph.JobGraph;
 import org.apache.flink.runtime.jobgraph.OperatorID;
+import org.apache.flink.runtime.metrics.filter.DefaultReporterFilters;
+import org.apache.flink.runtime.metrics.groups.AbstractMetricGroup;
+import org.apache.flink.runtime.metrics.groups.FrontMetricGroup;
+import org.apache.flink.runtime.metrics.groups.ReporterScopedSettings;
 import org.apache.flink.runtime.scheduler.CoordinatorNotExistException;
 import org.apache.flink.streaming.api.functions.source.legacy.SourceFunction;
 import org.apache.flink.streaming.api.graph.StreamGraph;
@@ -24,6 +32,7 @@ import org.apache.flink.streaming.api.operators.StreamSource;
 import org.apache.flink.streaming.api.operators.StreamSourceContexts;
 import org.apache.flink.streaming.runtime.streamrecord.StreamRecord;
 import org.apache.flink.util.FlinkException;
+import org.apache.flink.util.function.TriFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The calls of Flink whose signatures depend on its version. */
@@ -118,5 +127,25 @@ public final class FlinkApi {
   /** Returns the exception after which Flink's client quietly asks again for collected rows. */
   public static FlinkException notListening(OperatorID operator) {
     return new CoordinatorNotExistException(operator);
+  }
+
+  /** Returns how a metric reporter sees groups, given its delimiter and its variables. */
+  public static Function<AbstractMetricGroup<?>, MetricGroup> reporterView(
+      char delimiter, Set<String> excluded, Map<String, String> added) {
+    // The index selects a cache of names, which the groups do not have.
+    var settings =
+        new ReporterScopedSettings<>(
+            0,
+            delimiter,
+            DefaultReporterFilters.metricsFromConfiguration(new Configuration()),
+            excluded,
+            added);
+    return group -> new FrontMetricGroup<AbstractMetricGroup<?>>(settings, group);
+  }
+
+  /** Returns whether a reporter wants a metric, given its name and its logical scope. */
+  public static TriFunction<Metric, String, String, Boolean> reporterFilter(
+      Configuration settings) {
+    return DefaultReporterFilters.metricsFromConfiguration(settings)::filter;
   }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class MetricExportTest {
   private final Map<String, Double> gauges = new HashMap<>();
-  private final MetricExport export = new MetricExport(new RecordedGauges());
+  private final MetricExport export = new MetricExport(new RecordedGauges(), null);
 
   @Test
   void aMetricThatIsRegisteredAgainStaysCurrentWhenThereIsNoRoomForMore() {
@@ -29,6 +29,8 @@ final class MetricExportTest {
     assertEquals(MetricExport.MOST_DETAILS, gauges.size());
 
     export.unregister(old, "rate0", group);
+    export.publish();
+    assertEquals(Double.NaN, gauges.get("flink_kafka_producer_rate0"));
     export.register((Gauge<Integer>) () -> 2, "rate0", group);
     export.publish();
     assertEquals(2.0, gauges.get("flink_kafka_producer_rate0"), gauges::toString);
