@@ -231,6 +231,7 @@ paths:
               properties:
                 requestId: {$ref: "#/components/schemas/RequestId"}
                 libraries: {$ref: "#/components/schemas/Libraries"}
+                pool: {$ref: "#/components/schemas/PoolName"}
       responses:
         "200":
           description: The hashes of the libraries that the cluster lacks
@@ -254,6 +255,7 @@ paths:
                 requestId: {$ref: "#/components/schemas/RequestId"}
                 jarSha256: {type: string, pattern: "^[0-9a-f]{64}$"}
                 libraries: {$ref: "#/components/schemas/Libraries"}
+                pool: {$ref: "#/components/schemas/PoolName"}
                 entryClass: {type: string, description: "Without it, the answer lists the job classes in the jar"}
                 arguments: {type: object, additionalProperties: {type: string}}
       responses:
@@ -340,6 +342,7 @@ paths:
                 name: {type: string, description: "If given, it must be the job's name"}
                 jarSha256: {type: string, pattern: "^[0-9a-f]{64}$"}
                 libraries: {$ref: "#/components/schemas/Libraries"}
+                pool: {$ref: "#/components/schemas/PoolName"}
                 entryClass: {type: string}
                 arguments: {type: object, additionalProperties: {type: string}}
                 graph: {$ref: "#/components/schemas/Graph"}
@@ -478,6 +481,28 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Done"}
         default: {$ref: "#/components/responses/Problem"}
+  /jobs/{job}/move:
+    parameters: [{$ref: "#/components/parameters/job"}]
+    post:
+      operationId: moveJob
+      x-role: operator
+      tags: [jobs]
+      summary: Move a job to another pool, or to other agents of its pool
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [requestId, who]
+              properties:
+                requestId: {$ref: "#/components/schemas/RequestId"}
+                who: {$ref: "#/components/schemas/Who"}
+                pool: {$ref: "#/components/schemas/PoolName"}
+                slots: {type: object, additionalProperties: {type: integer, minimum: 1}, description: "The job's slots on each agent afterwards"}
+      responses:
+        "200": {$ref: "#/components/responses/Done"}
+        default: {$ref: "#/components/responses/Problem"}
   /jobs/{job}/restart:
     parameters: [{$ref: "#/components/parameters/job"}]
     post:
@@ -569,6 +594,7 @@ paths:
                 job: {type: string, description: "The name whose newest job below `from` is restored"}
                 name: {type: string}
                 older: {type: boolean, description: "Whether the checkpoint may be older than the newest one, or may not match the output that the name has committed"}
+                pool: {$ref: "#/components/schemas/PoolName"}
       responses:
         "200":
           description: The job's number in this cluster
@@ -593,6 +619,24 @@ paths:
                 required: [agents]
                 properties:
                   agents: {type: array, items: {$ref: "#/components/schemas/Agent"}}
+        default: {$ref: "#/components/responses/Problem"}
+  /pools:
+    get:
+      operationId: pools
+      x-role: viewer
+      tags: [cluster]
+      summary: List the pools, with the slots of each job on each agent
+      parameters: [{$ref: "#/components/parameters/consistency"}]
+      responses:
+        "200":
+          description: The pools that an agent or a job names
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [pools]
+                properties:
+                  pools: {type: array, items: {$ref: "#/components/schemas/Pool"}}
         default: {$ref: "#/components/responses/Problem"}
   /agents/{agent}/drain:
     parameters: [{name: agent, in: path, required: true, schema: {type: string}}]
@@ -823,6 +867,7 @@ paths:
                   libraries: {$ref: "#/components/schemas/Libraries"}
                   inputEnded: {type: boolean, description: "The job has read all its input, so no job can continue from it"}
                   keyGroups: {type: integer, minimum: 1}
+                  pool: {$ref: "#/components/schemas/PoolName"}
         default: {$ref: "#/components/responses/Problem"}
   /jobs/{job}/logs:
     parameters: [{$ref: "#/components/parameters/job"}]
@@ -1501,6 +1546,40 @@ components:
               admin: {$ref: "#/components/schemas/Address"}
               leader: {type: boolean}
         agents: {type: array, items: {$ref: "#/components/schemas/Agent"}}
+    PoolName:
+      type: string
+      pattern: "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+      description: A pool of agents. If it is absent, an existing job keeps its pool, and anything else has the pool `default`
+    Pool:
+      type: object
+      required: [name, agents, jobs]
+      properties:
+        name: {$ref: "#/components/schemas/PoolName"}
+        agents:
+          type: array
+          items:
+            type: object
+            required: [id, slots, usedSlots, available]
+            properties:
+              id: {type: string}
+              slots: {type: integer}
+              usedSlots: {type: integer, description: "The slots in use, and those that restarting jobs keep"}
+              available: {type: boolean, description: Whether the agent is neither draining nor excluded}
+        jobs:
+          type: array
+          items:
+            type: object
+            required: [id, name, state, attempt, slots, avoids, moving, obstacle, costly]
+            properties:
+              id: {type: integer}
+              name: {type: string}
+              state: {type: string}
+              attempt: {type: integer}
+              slots: {type: object, additionalProperties: {type: integer}, description: The used slots on each agent}
+              avoids: {type: array, items: {type: string}, description: The agents that are excluded for the job}
+              moving: {type: boolean, description: Whether the job is yet to relocate}
+              obstacle: {type: string, description: Why a rebalance leaves the job out; empty if it does not}
+              costly: {type: boolean, description: Whether the job has standbys or large state}
     Agent:
       type: object
       required: [id, incarnation, state, host, port, slots, usedSlots, tasks]
@@ -1511,6 +1590,7 @@ components:
         host: {type: string}
         port: {type: integer}
         zone: {type: string, description: "The failure domain that the agent names. If it is absent, the agent's host counts as its zone"}
+        pool: {$ref: "#/components/schemas/PoolName"}
         slots: {$ref: "#/components/schemas/Count"}
         release: {type: string, description: "The release that the agent has told the leader. Only `GET /agents` has it, from 0.6.0 on"}
         usedSlots: {type: integer, minimum: 0, description: "The slots that are taken. From format level 8 on, an operator chain takes one slot; below it, every task takes one"}
@@ -1961,6 +2041,7 @@ components:
             store: {type: string, description: "The root of the other cluster's blob store, if the job was restored from one"}
         since: {type: integer, format: int64, description: "When its state last changed, in milliseconds since 1970; absent when not known"}
         waitsFor: {type: string, description: "What the next attempt waits for, and the remedy. It is absent if the attempt is not waiting"}
+        pool: {$ref: "#/components/schemas/PoolName"}
         rescale:
           type: object
           description: Present while the job is being rescaled
@@ -2245,6 +2326,7 @@ components:
         name: {type: string}
         jarSha256: {type: string, pattern: "^[0-9a-f]{64}$"}
         libraries: {$ref: "#/components/schemas/Libraries"}
+        pool: {$ref: "#/components/schemas/PoolName"}
         entryClass: {type: string}
         arguments: {type: object, additionalProperties: {type: string}}
         graph: {$ref: "#/components/schemas/Graph"}

@@ -29,6 +29,9 @@ coordinators: ["127.0.0.1:7201", "127.0.0.1:7202", "127.0.0.1:7203"]
 # zone than their tasks. By default, each host is a zone.
 #zone: eu-west-1a
 
+# The pool whose jobs the agent runs.
+#pool: default
+
 # The checkpoint storage. It must be the same as the coordinators'.
 blobStore: hdfs://localhost:8020/cairn
 

@@ -128,7 +128,7 @@ public final class SimulatedCluster implements Testbed {
     }
     CompletableFuture<Reply> reply = routes.answer(path, new String(body, StandardCharsets.UTF_8));
     while (!reply.isDone()) {
-      for (JobPlans.Question question : live.plans().next(SteppedLeader.AGENT)) {
+      for (JobPlans.Question question : live.plans().next(SteppedLeader.AGENT, "default")) {
         PlanAnswer answer = checks.answer(RecordCodec.encode(question, PlanQuestion.parser()), job);
         pass(TICK.multipliedBy(random.nextInt(3))); // The job goes on during a check.
         live.plans().answered(question.number(), RecordCodec.decode(JobPlans.Answer.class, answer));

@@ -1,5 +1,6 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
@@ -104,7 +105,7 @@ final class Commands {
       case 0 -> new Event.StopJob(request(), job.id(), StopMode.CONTINUE, "", "ada");
       case 1 -> new Event.StopJob(request(), job.id(), StopMode.DRAIN);
       case 2 -> new Event.RestartJob(request(), job.id(), "ada", job.newestCompleted());
-      case 3 -> new Event.AgentRemoved(request(), agent, "ada");
+      case 3 -> new AgentEvent.AgentRemoved(request(), agent, "ada");
       case 4 -> new Event.SubmitJob(request(), job.spec());
       default ->
           new Event.BadRecordsOverridden(

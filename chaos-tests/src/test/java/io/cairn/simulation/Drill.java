@@ -1,6 +1,7 @@
 package io.cairn.simulation;
 
 import io.cairn.agent.snapshot.CopyId;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -289,7 +290,7 @@ final class Drill {
 
   private void drain(AgentId agent, boolean draining) {
     long now = world.micros() / World.MILLI;
-    people.propose(new Event.AgentDraining("drill-" + draining, agent, draining, "ada", now));
+    people.propose(new AgentEvent.AgentDraining("drill-" + draining, agent, draining, "ada", now));
   }
 
   private void set(Setting setting, long value) {

@@ -1,5 +1,6 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.rules.Slots;
@@ -81,7 +82,7 @@ final class KeptSlotsCheck {
     if (event instanceof Event.RescaleJob rescale && before.requests() != after.requests()) {
       rescaled(rescale, outcome, before);
     }
-    if (capacity(after) < capacity(before) || event instanceof Event.RegisterAgent) {
+    if (capacity(after) < capacity(before) || event instanceof AgentEvent.RegisterAgent) {
       owed.keySet().removeIf(id -> !keepsItsAgents(before, after, after.job(id)));
     }
     int claimed = 0;

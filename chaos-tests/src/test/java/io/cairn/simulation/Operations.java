@@ -1,5 +1,6 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -111,7 +112,7 @@ final class Operations {
   private void drain(AgentState agent, boolean draining) {
     world.count("person " + (draining ? "drains an agent" : "lets an agent have tasks again"));
     people.propose(
-        new Event.AgentDraining(
+        new AgentEvent.AgentDraining(
             "drain-" + requests, agent.id(), draining, "ada", world.micros() / World.MILLI));
   }
 

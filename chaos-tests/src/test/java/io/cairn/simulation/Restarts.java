@@ -1,5 +1,6 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotPhase;
@@ -75,8 +76,8 @@ final class Restarts {
    */
   static void givenUp(Event event, JobState job, CheckpointState was, CheckpointState now) {
     boolean ends =
-        event instanceof Event.AgentLost
-            || event instanceof Event.RegisterAgent
+        event instanceof AgentEvent.AgentLost
+            || event instanceof AgentEvent.RegisterAgent
             || (event instanceof Event.TaskStatusUpdate said && said.phase() == TaskPhase.FAILED);
     if (!ends
         || job.policy().hasStandbys()

@@ -1,5 +1,6 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.value.JobId;
@@ -226,7 +227,7 @@ final class SimCoordinator {
     @Override
     public void proposed(long term, List<Event> events) {
       for (Event event : term == electedIn ? events : List.<Event>of()) {
-        if (event instanceof Event.AgentLost lost) {
+        if (event instanceof AgentEvent.AgentLost lost) {
           world.trace(id, "declares %s lost", lost.agent());
           AgentState agent = replica.state().agent(lost.agent());
           if (agent.incarnation().equals(lost.incarnation())) {

@@ -18,6 +18,7 @@ import io.cairn.admin.answer.Listing;
 import io.cairn.admin.answer.MembershipInfo;
 import io.cairn.admin.answer.OrphanInfo;
 import io.cairn.admin.answer.PlanInfo;
+import io.cairn.admin.answer.PoolInfo;
 import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.admin.answer.TimelineInfo;
 import java.io.FileNotFoundException;
@@ -250,6 +251,11 @@ public final class AdminClient {
     return calls.only(calls.get("agents", Listing.Agents.class), Listing.Agents::agents);
   }
 
+  /** Returns the pools, with the slots that each job uses on each agent. */
+  public List<PoolInfo> pools() throws InterruptedException {
+    return calls.only(calls.get("pools", Listing.AllPools.class), Listing.AllPools::pools);
+  }
+
   /** Returns the agent with this id. */
   public Optional<AgentInfo> agent(String id) throws InterruptedException {
     return agents().stream().filter(agent -> agent.id().equals(id)).findFirst();
@@ -356,8 +362,7 @@ public final class AdminClient {
    * @param older whether a checkpoint may be restored although output is then repeated or lost
    */
   public Accepted.Job restore(URI from, String name, boolean older) throws InterruptedException {
-    ObjectNode body = Calls.putUnlessEmpty(calls.body().put("from", from.toString()), "name", name);
-    return calls.postSlow("restores", older ? body.put("older", true) : body, Accepted.Job.class);
+    return restoreInPool(from, "", name, older, "");
   }
 
   /**
@@ -369,8 +374,19 @@ public final class AdminClient {
    */
   public Accepted.Job restoreByName(URI root, String job, String name, boolean older)
       throws InterruptedException {
-    ObjectNode body = calls.body().put("from", root.toString()).put("job", job).put("older", older);
-    return calls.postSlow("restores", Calls.putUnlessEmpty(body, "name", name), Accepted.Job.class);
+    return restoreInPool(root, job, name, older, "");
+  }
+
+  /**
+   * Works like {@link #restoreByName}, or like {@link #restore} if {@code job} is empty.
+   *
+   * @param pool the job's pool in this cluster; empty if it keeps its pool
+   */
+  public Accepted.Job restoreInPool(URI from, String job, String name, boolean older, String pool)
+      throws InterruptedException {
+    ObjectNode body = Calls.putUnlessEmpty(calls.body().put("from", from.toString()), "job", job);
+    Calls.putUnlessEmpty(Calls.putUnlessEmpty(body, "name", name), "pool", pool);
+    return calls.postSlow("restores", older ? body.put("older", true) : body, Accepted.Job.class);
   }
 
   /** Moves all tasks off an agent, which then gets no new ones. */

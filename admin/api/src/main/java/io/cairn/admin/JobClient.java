@@ -176,6 +176,18 @@ public final class JobClient {
     return command("/rescale", body);
   }
 
+  /** Moves the job to another pool, as a drain would. */
+  public Accepted moveToPool(String pool) throws InterruptedException {
+    return command("/move", calls.signedBody().put("pool", pool));
+  }
+
+  /** Moves the running job within its pool, so that it has this many slots on each agent. */
+  public Accepted moveToSlots(Map<String, Integer> slots) throws InterruptedException {
+    ObjectNode body = calls.signedBody();
+    slots.forEach(body.putObject("slots")::put);
+    return command("/move", body);
+  }
+
   /** Restarts the job from its newest checkpoint. A failed or cancelled job gets a new id. */
   public Accepted.Job restart() throws InterruptedException {
     return post("/restart", calls.signedBody(), Accepted.Job.class);

@@ -14,19 +14,32 @@ import java.util.Map;
  * @param jarSha256 the hash that {@link AdminClient#uploadJar} has returned
  * @param entryClass the class that defines the job. {@link AdminClient#plan} also accepts an empty
  *     string
+ * @param pool the pool whose agents load the code. If it is empty, that is the pool of the running
+ *     job in its upgrade or check, and otherwise the default pool
  */
 public record JobCode(
     String jarSha256,
     String entryClass,
     Map<String, String> arguments,
-    List<LibraryRef> libraries) {
+    List<LibraryRef> libraries,
+    String pool) {
   /** Copies the collections. */
   public JobCode {
     arguments = Collections.unmodifiableMap(new LinkedHashMap<>(arguments));
     libraries = List.copyOf(libraries);
   }
 
+  /** Names no pool. */
+  public JobCode(
+      String jarSha256,
+      String entryClass,
+      Map<String, String> arguments,
+      List<LibraryRef> libraries) {
+    this(jarSha256, entryClass, arguments, libraries, "");
+  }
+
   ObjectNode into(ObjectNode body) {
+    Calls.putUnlessEmpty(body, "pool", pool);
     Calls.putUnlessEmpty(body.put("jarSha256", jarSha256), "entryClass", entryClass);
     arguments.forEach(body.putObject("arguments")::put);
     return libraries.isEmpty() ? body : into(body, libraries);

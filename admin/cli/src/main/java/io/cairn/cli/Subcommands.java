@@ -13,6 +13,7 @@ import io.cairn.cli.completion.CompletionCommand;
 import io.cairn.cli.file.FileCommand;
 import io.cairn.cli.flink.FlinkCommand;
 import io.cairn.cli.operations.ClusterCommand;
+import io.cairn.cli.operations.PoolCommand;
 import io.cairn.cli.report.BugReportCommand;
 import io.cairn.cli.state.KeyOption;
 import io.cairn.cli.state.StateCommand;
@@ -58,6 +59,7 @@ final class Subcommands {
           "state",
           "gc",
           "cluster",
+          "pool",
           "file",
           "tls",
           "token",
@@ -148,6 +150,7 @@ final class Subcommands {
       case "state" -> StateCommand.class;
       case "gc" -> GcCommand.class;
       case "cluster" -> ClusterCommand.class;
+      case "pool" -> PoolCommand.class;
       case "file" -> FileCommand.class;
       case "tls" -> TlsCommand.class;
       case "token" -> TokenCommand.class;

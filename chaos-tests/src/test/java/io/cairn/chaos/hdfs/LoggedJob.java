@@ -2,6 +2,7 @@ package io.cairn.chaos.hdfs;
 
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.Step;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.Edge;
@@ -51,7 +52,9 @@ final class LoggedJob implements ReplicatedState {
   LoggedJob() {
     AgentId agent = new AgentId("a1");
     apply(new Event.Bootstrap("cluster-1"));
-    apply(new Event.RegisterAgent(agent, "nonce", "localhost", 1000, TASKS, SalvageWait.NONE, ""));
+    apply(
+        new AgentEvent.RegisterAgent(
+            agent, "nonce", "localhost", 1000, TASKS, SalvageWait.NONE, "", ""));
     apply(new Event.SubmitJob("r1", spec()));
     Incarnation incarnation = state.agents().values().iterator().next().incarnation();
     Placement place = new Placement(agent, incarnation);

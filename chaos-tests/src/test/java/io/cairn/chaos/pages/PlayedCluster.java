@@ -2,6 +2,7 @@ package io.cairn.chaos.pages;
 
 import io.cairn.coordinator.admin.AdminServer;
 import io.cairn.coordinator.admin.Observation;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
@@ -153,14 +154,15 @@ public final class PlayedCluster implements AutoCloseable {
     log.append(
         playedUntil,
         List.of(
-            new Event.RegisterAgent(
+            new AgentEvent.RegisterAgent(
                 new AgentId(id),
                 id,
                 "10.0.0." + (10 + log.state().agents().size()),
                 7400,
                 slots,
                 SalvageWait.NONE,
-                zone)));
+                zone,
+                "")));
   }
 
   /** Raises the cluster to the newest format level, which zones and standbys need. */
@@ -176,7 +178,8 @@ public final class PlayedCluster implements AutoCloseable {
   void copyAndDrain(PlayedJob job, AgentId standby, AgentId drained) {
     change(job, "ada", Setting.STANDBY_COPIES, 1);
     log.append(
-        playedUntil, List.of(new Event.AgentDraining("drain", drained, true, "ada", playedUntil)));
+        playedUntil,
+        List.of(new AgentEvent.AgentDraining("drain", drained, true, "ada", playedUntil)));
     JobState state = state().job(job.id());
     JobGraph graph = state.spec().graph();
     List<Standby.State> states = List.of(Standby.State.values());

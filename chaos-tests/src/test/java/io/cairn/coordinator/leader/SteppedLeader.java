@@ -2,6 +2,7 @@ package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.Step;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
@@ -45,7 +46,7 @@ public final class SteppedLeader implements ReplicatedState {
     apply(List.of(new Event.Bootstrap("cluster-1"), new MemberEvent.LeaderStarted(1, "c1")));
     apply(List.of(new MemberEvent.FormatRaised(FormatLevel.NEWEST)));
     apply(
-        List.of(new Event.RegisterAgent(AGENT, "nonce", "127.0.0.1", 1, 64, SalvageWait.NONE, "")));
+        List.of(new AgentEvent.RegisterAgent(AGENT, "nonce", "127.0.0.1", 1, 64, SalvageWait.NONE, "", "")));
   }
 
   /** Lets time pass, and does what the leader then decides. No file is written or deleted. */

@@ -136,6 +136,7 @@ final class Routes {
     add(VIEWER, "GET leaders", of.reads::leaders);
     add(VIEWER, "GET timeline", of.reads::timeline);
     add(VIEWER, "GET agents", call -> of.reads.agents(call, leader));
+    add(VIEWER, "GET pools", of.reads::pools);
     add(VIEWER, "GET jobs", of.reads::jobs);
     add(VIEWER, "GET jobs/*", call -> of.reads.job(call, leader));
     add(VIEWER, "GET jobs/*/checkpoints", of.reads::checkpoints);
@@ -193,6 +194,7 @@ final class Routes {
     command("POST jobs/*/upgrade/withdraw", UpgradeCommands::withdraw);
     command("POST jobs/*/stop", JobCommands::stop);
     command("POST jobs/*/rescale", JobCommands::rescale);
+    command("POST jobs/*/move", JobCommands::move);
     command("POST jobs/*/restart", given -> JobCommands.restart(given, starts));
     command("POST jobs/*/bad-records", given -> BadRecordCommands.override(given, starts));
     command("POST jobs/*/checkpoints", CheckpointingCommands::trigger);

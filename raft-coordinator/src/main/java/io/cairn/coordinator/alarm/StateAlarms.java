@@ -3,6 +3,7 @@ package io.cairn.coordinator.alarm;
 import io.cairn.coordinator.checkpoint.rules.HoldRules;
 import io.cairn.coordinator.checkpoint.rules.OldLogRules;
 import io.cairn.coordinator.checkpoint.rules.SlotShares;
+import io.cairn.coordinator.checkpoint.rules.SlotShortage;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
 import io.cairn.coordinator.checkpoint.state.AgentState;
@@ -289,7 +290,13 @@ public final class StateAlarms {
     boolean waits = job.status() == JobStatus.SUBMITTED || job.status() == JobStatus.RESTARTING;
     if (waits && needed > free) {
       return critical(job, AlarmKind.JOB_NOT_RUNNING, "does not run: too few free slots")
-          .because("it needs " + needed + ", " + free + " are free")
+          .becauseAtLength(
+              "it needs "
+                  + needed
+                  + ", "
+                  + free
+                  + " are free"
+                  + new SlotShortage(state, shares, job).cause())
           .next(
               SupervisorAdvice.MORE_AGENTS + ", or make the job smaller with 'cairn job rescale'");
     }

@@ -4,7 +4,9 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.Setting;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * Setting#field}.
  */
 final class PolicyFormat implements ValueFormat {
+  /** The field of the pool's name. No setting may have this number. */
+  static final int POOL_FIELD = 25;
+
   private static final int EXPECTED_BYTES = 64;
 
   @Override
@@ -26,6 +31,10 @@ final class PolicyFormat implements ValueFormat {
         policy.varint(number);
       }
     }
+    String pool = Pools.stored(((JobSettings) value).pool());
+    if (!pool.isEmpty()) {
+      policy.field(POOL_FIELD, pool.getBytes(StandardCharsets.UTF_8));
+    }
     out.field(field, policy.toArray());
   }
 
@@ -34,9 +43,13 @@ final class PolicyFormat implements ValueFormat {
     ValueFormat.expect(WireFormat.WIRETYPE_LENGTH_DELIMITED, tag);
     int outer = in.pushLimit(in.readRawVarint32());
     Map<Setting, Long> values = new EnumMap<>(Setting.class);
+    String pool = "";
     for (int next = in.readTag(); next != 0; next = in.readTag()) {
       Setting setting = of(WireFormat.getTagFieldNumber(next));
-      if (setting == null) {
+      if (WireFormat.getTagFieldNumber(next) == POOL_FIELD) {
+        ValueFormat.expect(WireFormat.WIRETYPE_LENGTH_DELIMITED, next);
+        pool = in.readStringRequireUtf8();
+      } else if (setting == null) {
         in.skipField(next);
       } else {
         ValueFormat.expect(WireFormat.WIRETYPE_VARINT, next);
@@ -44,7 +57,7 @@ final class PolicyFormat implements ValueFormat {
       }
     }
     in.popLimit(outer);
-    return JobSettings.of(values);
+    return JobSettings.of(values).withPool(Pools.checked(pool));
   }
 
   private static @Nullable Setting of(int field) {

@@ -8,6 +8,8 @@ import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
 import io.cairn.coordinator.checkpoint.value.Field;
+import io.cairn.coordinator.checkpoint.value.Pools;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.protocol.FormatLevel;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.RecordComponent;
@@ -83,6 +85,9 @@ public record RequiredLevel(int level, String feature) {
         highest = highest.max(ofRecord(RecordFormat.of(SnapshotStats.class), ack.stats()));
       }
     } else if (value instanceof JobSettings policy) {
+      if (!policy.pool().equals(Pools.DEFAULT)) {
+        highest = new RequiredLevel(RuleLevel.POOLS, "a pool");
+      }
       for (Setting setting : CheckpointSchedule.unusual(policy)) {
         highest = highest.max(ofConstant(setting));
       }

@@ -11,10 +11,8 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.leader.JobCopies;
 import io.cairn.coordinator.leader.Standby;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -41,7 +39,7 @@ record CopyFinding(AlarmKind kind, String what, String why, String next, long un
             missing(status),
             failing(status).or(() -> firstCopy(status)),
             behind(status),
-            sameZone(state, status),
+            sameZone(state, job, status),
             Optional.ofNullable(status.move()).flatMap(move -> move(state, job, move)))
         .flatMap(Optional::stream)
         .toList();
@@ -108,7 +106,8 @@ record CopyFinding(AlarmKind kind, String what, String why, String next, long un
    * Reports standbys that are in the same zone as their tasks. A cluster with only one zone has no
    * better place for a standby, so nothing is reported there.
    */
-  private static Optional<CopyFinding> sameZone(ClusterState state, CopyStatus status) {
+  private static Optional<CopyFinding> sameZone(
+      ClusterState state, JobState job, CopyStatus status) {
     return about(
             status,
             Standby::sameZone,
@@ -118,13 +117,16 @@ record CopyFinding(AlarmKind kind, String what, String why, String next, long un
                     "the standby is in the same zone for " + tasks,
                     "no agent outside the zone of " + first.owner() + " has room",
                     "start an agent in another zone, or raise the slots there"))
-        .filter(finding -> hasSeveralZones(state));
+        .filter(finding -> hasSeveralZones(state, job));
   }
 
-  private static boolean hasSeveralZones(ClusterState state) {
-    Set<String> zones = new HashSet<>();
-    state.agents().values().forEach(agent -> zones.add(agent.zoneOrHost()));
-    return zones.size() > 1;
+  private static boolean hasSeveralZones(ClusterState state, JobState job) {
+    return state.agents().entries().values().stream()
+            .filter(agent -> agent.serves(job))
+            .map(AgentState::zoneOrHost)
+            .distinct()
+            .count()
+        > 1;
   }
 
   private static Optional<CopyFinding> move(

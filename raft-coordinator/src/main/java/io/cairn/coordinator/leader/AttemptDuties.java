@@ -66,7 +66,7 @@ final class AttemptDuties {
     }
     (plan.suspects().all().contains(job.id())
             ? placeApart(plan, job, kept)
-            : place(plan.view(), job, plan.view().available(), kept))
+            : place(plan.view(), job, plan.view().available(job), kept))
         .filter(placement -> !held || hasNewCopy(plan.view(), job, placement))
         .ifPresent(
             placement ->
@@ -150,6 +150,7 @@ final class AttemptDuties {
     }
     for (AgentState agent : view.state().agents().values()) {
       if (agent.mayHostMore()
+          && agent.serves(job)
           && !view.isPresent(agent)
           && (needed == null || needed.contains(agent.id()))) {
         return true;

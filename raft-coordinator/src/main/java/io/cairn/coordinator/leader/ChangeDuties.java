@@ -120,7 +120,7 @@ final class ChangeDuties {
     LeaderView view = plan.view();
     Map<AgentId, Integer> taken = view.takenExcept(job.id());
     long free = 0;
-    for (AgentState agent : view.available()) {
+    for (AgentState agent : view.available(job)) {
       if (!agent.bars(job.id())) {
         free += Math.max(0, agent.slots() - taken.getOrDefault(agent.id(), 0));
       }

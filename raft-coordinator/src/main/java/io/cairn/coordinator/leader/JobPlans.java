@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds the unanswered questions of users. A question is a request to describe the job that a jar
  * defines. Answering it means loading the jar, and user code never runs in a coordinator. So an
- * agent, which is a worker process, answers instead. A question is sent to one agent at a time, and
- * to another agent if no answer comes. The questions exist only in the leader's memory. This class
- * is thread-safe.
+ * agent, which is a worker process, answers instead. A question is sent to one agent of the job's
+ * pool at a time, and to another agent if no answer comes. The questions exist only in the leader's
+ * memory. This class is thread-safe.
  */
 public final class JobPlans {
   /**
@@ -74,12 +74,14 @@ public final class JobPlans {
 
   private static final class Open {
     private final Supplier<Question> question;
+    private final String pool;
     private final long turnNanos;
     private final CompletableFuture<Answer> answer = new CompletableFuture<>();
     private @Nullable AgentId with;
     private long sinceNanos;
 
-    private Open(Supplier<Question> question, long turnNanos) {
+    private Open(String pool, Supplier<Question> question, long turnNanos) {
+      this.pool = pool;
       this.question = question;
       this.turnNanos = turnNanos;
     }
@@ -99,10 +101,16 @@ public final class JobPlans {
    * are open. A caller that stops waiting must cancel the future.
    */
   public Optional<CompletableFuture<Answer>> ask(
-      String jarSha256, List<Library> libraries, String entryClass, Map<String, String> arguments) {
+      String pool,
+      String jarSha256,
+      List<Library> libraries,
+      String entryClass,
+      Map<String, String> arguments) {
     SortedMap<String, String> sorted = new TreeMap<>(arguments);
     return add(
-        number -> new Question(number, jarSha256, entryClass, sorted, libraries, null), TURN_NANOS);
+        pool,
+        number -> new Question(number, jarSha256, entryClass, sorted, libraries, null),
+        TURN_NANOS);
   }
 
   /**
@@ -113,6 +121,7 @@ public final class JobPlans {
    */
   public Optional<CompletableFuture<Answer>> check(JobSpec spec, Supplier<JobCheck> check) {
     return add(
+        spec.policy().pool(),
         number ->
             new Question(
                 number,
@@ -125,13 +134,13 @@ public final class JobPlans {
   }
 
   private synchronized Optional<CompletableFuture<Answer>> add(
-      LongFunction<Question> question, long turnNanos) {
+      String pool, LongFunction<Question> question, long turnNanos) {
     open.values().removeIf(each -> each.answer.isDone());
     if (open.size() >= MOST) {
       return Optional.empty();
     }
     long number = ++last;
-    Open asked = new Open(() -> question.apply(number), turnNanos);
+    Open asked = new Open(pool, () -> question.apply(number), turnNanos);
     open.put(number, asked);
     return Optional.of(asked.answer);
   }
@@ -140,12 +149,12 @@ public final class JobPlans {
    * Returns the questions to send to this agent now. An agent gets the same question again only
    * after another agent has had it.
    */
-  public synchronized List<Question> next(AgentId agent) {
+  public synchronized List<Question> next(AgentId agent, String pool) {
     long now = nanoClock.getAsLong();
     List<Question> questions = new ArrayList<>();
     for (Open each : open.values()) {
       boolean free = each.with == null || now - each.sinceNanos > each.turnNanos;
-      if (free && !each.answer.isDone() && !agent.equals(each.with)) {
+      if (free && each.pool.equals(pool) && !each.answer.isDone() && !agent.equals(each.with)) {
         each.with = agent;
         each.sinceNanos = now;
         questions.add(each.question.get());

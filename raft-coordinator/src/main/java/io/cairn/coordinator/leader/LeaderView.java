@@ -157,11 +157,11 @@ record LeaderView(
     return agents.values().stream().allMatch(seen -> seen.connected() && seen.heartbeat() != null);
   }
 
-  /** Returns the agents that are present and may get new tasks. */
-  List<AgentState> available() {
+  /** Returns the agents of the job's pool that are present and may get new tasks. */
+  List<AgentState> available(JobState job) {
     List<AgentState> available = new ArrayList<>();
     for (AgentState agent : state.agents().values()) {
-      if (agent.mayHostMore() && isPresent(agent)) {
+      if (agent.mayHostMore() && agent.serves(job) && isPresent(agent)) {
         available.add(agent);
       }
     }

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.leader;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
@@ -74,6 +74,6 @@ final class LeaseDuties {
     plan.offer(
         new Action.Propose(
             ActionKey.of(ActionKey.Kind.DECLARE_LOST, agent.id()),
-            new Event.AgentLost(agent.id(), agent.incarnation(), wait, false)));
+            new AgentEvent.AgentLost(agent.id(), agent.incarnation(), wait, false)));
   }
 }

@@ -106,7 +106,7 @@ record Move(
     JobGraph graph = change.targetGraph();
     List<Placement> placement =
         view.diagnosis()
-            .place(job.id(), view.available(), agents -> place(view, job, graph, agents))
+            .place(job.id(), view.available(job), agents -> place(view, job, graph, agents))
             .orElse(null);
     if (placement == null) {
       return null;
@@ -163,6 +163,7 @@ record Move(
     for (Placement slot : Slots.taken(Slots.chains(view.state(), graph), placement)) {
       AgentState agent = view.state().agent(slot.agent());
       if (agent == null
+          || !agent.serves(change.job())
           || !agent.isRegisteredAs(slot.incarnation())
           || taken.merge(slot.agent(), 1, Integer::sum) > agent.slots()) {
         return false;

@@ -45,7 +45,7 @@ public final class NewestSnapshots {
   }
 
   /** Returns whether all snapshots together are large. */
-  boolean isLarge() {
+  public boolean isLarge() {
     return checkpoint != null && checkpoint.tally().stateBytes() >= LARGE_BYTES;
   }
 

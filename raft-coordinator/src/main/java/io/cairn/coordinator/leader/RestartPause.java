@@ -94,7 +94,7 @@ final class RestartPause {
       return null;
     }
     Map<TaskKey, Long> missing = new HashMap<>();
-    for (AgentState agent : view.available()) {
+    for (AgentState agent : view.available(job)) {
       view.copies(agent.id(), job.id())
           .forEach((task, copy) -> missing.merge(task, copy.missingBytes(), Math::min));
     }

@@ -8,14 +8,12 @@ import io.cairn.coordinator.checkpoint.rules.PendingRescale;
 import io.cairn.coordinator.checkpoint.rules.Requests;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.ParallelismRange;
-import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +80,7 @@ final class ShortageDuties {
     }
     for (JobState job : state.jobs().values()) {
       Optional<Event> remedy = Optional.empty();
-      if (isStuck(job) && hasWaitedEnough(job)) {
+      if (isStuck(job) && plan.shares().aheadOf(job) == null && hasWaitedEnough(job)) {
         remedy = shrinkToFit(job).or(() -> takeFromOthers(job));
       } else if (cannotLeaveItsAgent(job)) {
         remedy = shrinkToFit(job);
@@ -129,7 +127,7 @@ final class ShortageDuties {
   /** Identifies the incarnations of the draining agents that a job is to leave. */
   private long drainedAgents(JobState job) {
     return Slots.inUse(state, job).stream()
-        .filter(slot -> !isUsable(slot))
+        .filter(slot -> !Slots.isUsable(state, job, slot))
         .mapToLong(slot -> slot.incarnation().value())
         .max()
         .orElse(0);
@@ -152,14 +150,17 @@ final class ShortageDuties {
     Optional<Event> stop = Optional.empty();
     Optional<Event> shrink = Optional.empty();
     for (JobState other : flexible) {
-      if (other.id().equals(waiting.id())) {
+      if (other.id().equals(waiting.id()) || !other.pool().equals(waiting.pool())) {
         continue;
       }
       if (isAboutToGiveSlotsBack(other)) {
         return Optional.empty();
       }
       if (runsInPart(other) && isStuck(other)) {
-        obtainable += Slots.inUse(state, other).stream().filter(this::isUsable).count();
+        obtainable +=
+            Slots.inUse(state, other).stream()
+                .filter(slot -> Slots.isUsable(state, other, slot))
+                .count();
         stop =
             Optional.of(
                 new Event.RestartJob("make-room-" + state.requests().next(), other.id(), WHO));
@@ -175,11 +176,6 @@ final class ShortageDuties {
       }
     }
     return obtainable < missing ? Optional.empty() : stop.isPresent() ? stop : shrink;
-  }
-
-  private boolean isUsable(Placement slot) {
-    AgentState agent = state.agent(slot.agent());
-    return agent != null && agent.mayHostMore();
   }
 
   private boolean isAboutToGiveSlotsBack(JobState job) {

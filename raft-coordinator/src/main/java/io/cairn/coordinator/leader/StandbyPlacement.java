@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the standby of each operator chain, for all jobs that want standby copies. A standby is
- * an agent that keeps a copy of the chain's state and takes the chain over if the chain's owner is
- * lost. The owner is the agent that runs the chain. The standby is said to <em>follow</em> the
- * chain. This class has no side effects.
+ * an agent of the job's pool that keeps a copy of the chain's state and takes the chain over if the
+ * chain's owner is lost. The owner is the agent that runs the chain. The standby is said to
+ * <em>follow</em> the chain. This class has no side effects.
  *
  * <p>The choice is not written to the Raft log. An agent that already has a copy is preferred, so a
  * new leader arrives at the same choice from the heartbeats. In order of importance, a standby
@@ -102,11 +102,13 @@ final class StandbyPlacement {
    */
   private record Chain(JobId job, TaskKey head, AgentState owner, List<AgentId> known) {}
 
-  private StandbyPlacement(LeaderView view) {
+  private StandbyPlacement(LeaderView view, String pool, Map<AgentId, Integer> used) {
     this.view = view;
-    Map<AgentId, Integer> used = Slots.used(view.state());
+
     for (AgentState agent : view.state().agents().values()) {
-      if (agent.mayHostMore() && view.diagnosis().suitsStandbys(agent)) {
+      if (agent.mayHostMore()
+          && agent.pool().equals(pool)
+          && view.diagnosis().suitsStandbys(agent)) {
         candidates.put(agent.id(), new Candidate(agent, used.getOrDefault(agent.id(), 0)));
       }
     }
@@ -122,21 +124,29 @@ final class StandbyPlacement {
   static Map<JobId, Map<TaskKey, AgentId>> choose(
       LeaderView view, Map<JobId, Map<TaskKey, AgentId>> before) {
     Map<JobId, Map<TaskKey, AgentId>> chosen = new TreeMap<>();
-    List<Chain> chains = new ArrayList<>();
+    Map<String, List<Chain>> chains = new TreeMap<>();
     for (JobState job : view.state().jobs().values()) {
       if (job.policy().hasStandbys() && !job.status().isEnded()) {
-        Map<TaskKey, AgentId> earlier = before.getOrDefault(job.id(), Map.of());
+        Map<TaskKey, AgentId> earlier = new HashMap<>(before.getOrDefault(job.id(), Map.of()));
+        earlier.values().removeIf(id -> isOutsideItsPool(job, view.state().agent(id)));
         boolean runs = job.status() == JobStatus.RUNNING;
         chosen.put(job.id(), runs ? new HashMap<>() : earlier);
         if (runs) {
-          addChains(view, job, earlier, chains);
+          addChains(
+              view, job, earlier, chains.computeIfAbsent(job.pool(), pool -> new ArrayList<>()));
         }
       }
     }
     if (!chains.isEmpty()) {
-      new StandbyPlacement(view).assign(chains, chosen);
+      Map<AgentId, Integer> used = Slots.used(view.state());
+      chains.forEach(
+          (pool, ofPool) -> new StandbyPlacement(view, pool, used).assign(ofPool, chosen));
     }
     return chosen;
+  }
+
+  private static boolean isOutsideItsPool(JobState job, @Nullable AgentState agent) {
+    return agent != null && !agent.serves(job);
   }
 
   private static void addChains(

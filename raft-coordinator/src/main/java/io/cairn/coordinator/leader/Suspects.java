@@ -130,8 +130,12 @@ final class Suspects {
       JobState job, Function<List<AgentState>, Optional<List<Placement>>> placement) {
     Map<AgentId, Integer> rivals = rivalsOf(job, all());
     Map<AgentId, Integer> taken = view.takenExcept(job.id());
-    List<AgentState> agents = new ArrayList<>(view.available());
-    int share = Math.max(1, agents.size() / kills.size());
+    List<AgentState> agents = new ArrayList<>(view.available(job));
+    long inPool =
+        kills.keySet().stream()
+            .filter(id -> view.state().existing(id).pool().equals(job.pool()))
+            .count();
+    int share = (int) Math.max(1, agents.size() / Math.max(1, inPool));
     if (patienceMillis(job) > 0) {
       List<AgentKills.Recent> own = kills.getOrDefault(job.id(), List.of());
       List<JobId> tied = tiedWith(own);

@@ -26,9 +26,13 @@ import org.jspecify.annotations.Nullable;
  * <p>The first choice for a chain is its {@linkplain Homes home}, the agent that has its state. The
  * second choice is the agent on which the chain ran before. Unless the chain is firmly tied to its
  * home, the agent must stay within its fair share, which is the job's number of chains divided by
- * the number of agents, rounded up. The remaining chains go to the least loaded agents, and among
- * those to the least loaded zone. The chains of a {@linkplain TaskGroups group} stay together if
- * one agent has enough slots for them.
+ * the number of agents, rounded up. The remaining chains go to the agents on which all jobs
+ * together use the fewest slots, and among those to the least loaded zone. The chains of a
+ * {@linkplain TaskGroups group} stay together if one agent has enough slots for them.
+ *
+ * <p>Once other jobs use every agent, a job with fewer chains than there are agents puts its chains
+ * together in pairs. The agents then still differ by at most two slots, and the loss or restart of
+ * one agent disturbs half as many jobs.
  */
 final class TaskPlacement {
   private final JobGraph graph;
@@ -36,6 +40,7 @@ final class TaskPlacement {
   private final SortedMap<AgentId, Room> rooms = new TreeMap<>();
   private final Placement[] places;
   private final int share;
+  private final boolean pairs;
 
   private static final class Zone {
     private int taken;
@@ -45,9 +50,11 @@ final class TaskPlacement {
     private final Placement place;
     private final Zone zone;
     private final int free;
+    private final int ofOthers;
     private int taken;
 
-    private Room(Placement place, Zone zone, int free) {
+    private Room(Placement place, Zone zone, int free, int ofOthers) {
+      this.ofOthers = ofOthers;
       this.place = place;
       this.zone = zone;
       this.free = free;
@@ -59,23 +66,43 @@ final class TaskPlacement {
       return place;
     }
 
+    private int load() {
+      return ofOthers + taken;
+    }
+
     private boolean isLessLoadedThan(Room other) {
+      if (load() != other.load()) {
+        return load() < other.load();
+      }
       return taken == other.taken ? zone.taken < other.zone.taken : taken < other.taken;
     }
   }
 
   private TaskPlacement(
-      JobGraph graph, OperatorChains chains, List<AgentState> agents, Map<AgentId, Integer> used) {
+      JobGraph graph,
+      OperatorChains chains,
+      List<AgentState> agents,
+      Map<AgentId, Integer> used,
+      Map<String, Integer> destination) {
     this.graph = graph;
     this.chains = chains;
     Map<String, Zone> zones = new HashMap<>();
     for (AgentState agent : agents) {
-      int free = agent.slots() - used.getOrDefault(agent.id(), 0);
+      int ofOthers = used.getOrDefault(agent.id(), 0);
+      int free = agent.slots() - ofOthers;
+      if (!destination.isEmpty()) {
+        free = Math.min(free, destination.getOrDefault(agent.id().value(), 0));
+      }
       Zone zone = zones.computeIfAbsent(agent.zoneOrHost(), name -> new Zone());
-      rooms.put(agent.id(), new Room(new Placement(agent.id(), agent.incarnation()), zone, free));
+      rooms.put(
+          agent.id(),
+          new Room(new Placement(agent.id(), agent.incarnation()), zone, free, ofOthers));
     }
     this.places = new Placement[graph.taskCount()];
-    this.share = shareOf(chains.count());
+    this.pairs =
+        chains.count() < rooms.size()
+            && rooms.values().stream().allMatch(room -> room.ofOthers > 0);
+    this.share = pairs ? 2 : shareOf(chains.count());
   }
 
   /**
@@ -93,7 +120,15 @@ final class TaskPlacement {
       List<AgentState> agents,
       Map<Integer, Homes.Home> homes) {
     OperatorChains chains = Slots.chains(view.state(), graph);
-    return new TaskPlacement(graph, chains, agents, view.takenExcept(job.id())).place(job, homes);
+    Map<AgentId, Integer> used = view.takenExcept(job.id());
+    // A destination that a user has named gives way if its agents no longer have the room.
+    return Optional.ofNullable(job.attempt())
+        .map(AttemptState::destination)
+        .filter(destination -> !destination.isEmpty())
+        .flatMap(
+            destination ->
+                new TaskPlacement(graph, chains, agents, used, destination).place(job, homes))
+        .or(() -> new TaskPlacement(graph, chains, agents, used, Map.of()).place(job, homes));
   }
 
   private Optional<List<Placement>> place(JobState job, Map<Integer, Homes.Home> homes) {
@@ -213,12 +248,22 @@ final class TaskPlacement {
     return room != null && room.taken + group.size() <= room.free ? room : null;
   }
 
-  /** Returns the least loaded agent that has this many free slots, or null if there is none. */
+  /**
+   * Returns the least loaded agent that has this many free slots, or null if there is none. An
+   * agent on which a pair becomes complete may have one slot more in use.
+   */
   private @Nullable Room leastLoaded(int slots) {
     Room best = null;
     for (Room room : rooms.values()) {
       if (room.taken + slots <= room.free && (best == null || room.isLessLoadedThan(best))) {
         best = room;
+      }
+    }
+    if (pairs && slots == 1 && best != null) {
+      for (Room room : rooms.values()) {
+        if (room.taken == 1 && room.free > 1 && room.load() <= best.load() + 1) {
+          return room;
+        }
       }
     }
     return best;

@@ -258,7 +258,7 @@ final class ScalingRule {
   /** Returns the slots of the largest agents whose loss the cluster is to have room for. */
   private int spareSlots() {
     return state.agents().entries().values().stream()
-        .filter(AgentState::mayHostMore)
+        .filter(agent -> agent.mayHostMore() && agent.serves(job))
         .map(AgentState::slots)
         .sorted(Comparator.reverseOrder())
         .limit(job.policy().get(Setting.SCALING_SPARE_AGENTS))

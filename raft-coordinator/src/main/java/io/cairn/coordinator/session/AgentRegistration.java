@@ -1,5 +1,6 @@
 package io.cairn.coordinator.session;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.AgentKilled;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
@@ -111,11 +112,22 @@ final class AgentRegistration {
   }
 
   private void register(ConnectedAgent agent, Term term, AgentHello hello) {
-    Event.RegisterAgent event;
+    AgentEvent.RegisterAgent event;
     try {
       event = event(hello);
     } catch (IllegalArgumentException bad) {
       sessions.refuse(agent, Refused.Code.CODE_MALFORMED, String.valueOf(bad.getMessage()));
+      return;
+    }
+    if (!event.pool().isEmpty() && !replicated.state().hasLevel(RuleLevel.POOLS)) {
+      // The agent tries again. A new cluster reaches the level within a second.
+      sessions.refuse(
+          agent,
+          Refused.Code.CODE_OVERLOADED,
+          "the pool "
+              + event.pool()
+              + " must wait until all coordinators and agents are reachable and run 0.6.0 or"
+              + " later");
       return;
     }
     List<Event> events = new ArrayList<>(List.of(event));
@@ -158,7 +170,7 @@ final class AgentRegistration {
   private void registered(
       ConnectedAgent agent,
       Term term,
-      Event.RegisterAgent event,
+      AgentEvent.RegisterAgent event,
       @Nullable List<Outcome> outcomes) {
     if (!sessions.isHere(agent)) {
       return;
@@ -184,7 +196,7 @@ final class AgentRegistration {
   }
 
   private void welcome(
-      ConnectedAgent agent, Term term, Event.RegisterAgent event, Incarnation incarnation) {
+      ConnectedAgent agent, Term term, AgentEvent.RegisterAgent event, Incarnation incarnation) {
     List<Member> members = membership.members();
     agent
         .connection()
@@ -304,15 +316,16 @@ final class AgentRegistration {
    *
    * @throws IllegalArgumentException when a value is out of bounds
    */
-  private static Event.RegisterAgent event(AgentHello hello) {
-    return new Event.RegisterAgent(
+  private static AgentEvent.RegisterAgent event(AgentHello hello) {
+    return new AgentEvent.RegisterAgent(
         new AgentId(hello.getAgentId()),
         hello.getNonce(),
         hello.getDataHost(),
         hello.getDataPort(),
         hello.getSlots(),
         SalvageWait.OFFERED,
-        hello.getZone());
+        hello.getZone(),
+        hello.getPool());
   }
 
   static Refused refused(Refused.Code code, String detail) {

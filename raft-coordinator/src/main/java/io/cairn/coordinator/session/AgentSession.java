@@ -226,15 +226,16 @@ final class AgentSession {
       }
       reply.setStay(heartbeat.getStopping() && StoppingAgents.shouldStay(state, agent()));
       reply.addAllProbedPeers(ProbeMessages.peersOf(agent(), state));
-      libraries.addTo(reply, state);
       entries.each(
           heartbeat.getWatchedJobsList(),
           job ->
               StatisticsMessages.of(new JobId(job), agent(), state)
                   .ifPresent(reply::addStatistics));
+      String pool = ProbeMessages.poolOf(agent(), state);
+      libraries.addTo(reply, state, pool);
       InspectionMessages.addTo(reply, agent(), heartbeat, progress, state);
       if (!ProbeMessages.isSpared(agent(), state)) {
-        for (JobPlans.Question asked : progress.plans().next(agent())) {
+        for (JobPlans.Question asked : progress.plans().next(agent(), pool)) {
           reply.addPlans(RecordCodec.encode(asked, PlanQuestion.parser()));
         }
       }

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tells one agent which libraries the running jobs use. A library is a jar that a job needs besides
- * its own jar. The agent downloads the libraries in advance, so that it can take over tasks of
- * these jobs without waiting for hundreds of megabytes. Only the single thread that runs all
- * sessions may use this class.
+ * Tells one agent which libraries the running jobs of its pool use. A library is a jar that a job
+ * needs besides its own jar. The agent downloads the libraries in advance, so that it can take over
+ * tasks of these jobs without waiting for hundreds of megabytes. Only the single thread that runs
+ * all sessions may use this class.
  */
 final class LibraryHints {
   /**
@@ -35,11 +35,11 @@ final class LibraryHints {
   private long heartbeats;
 
   /** Adds the libraries to the reply to a heartbeat, if they differ from those sent last. */
-  void addTo(HeartbeatReply.Builder reply, ClusterState state) {
+  void addTo(HeartbeatReply.Builder reply, ClusterState state, String pool) {
     if (heartbeats++ % HEARTBEATS_APART != 0) {
       return;
     }
-    List<Library> now = inUse(state);
+    List<Library> now = inUse(state, pool);
     if (!now.equals(sent)) {
       sent = now;
       reply.setLibraries(LibrariesInUse.newBuilder().addAllLibraries(toWire(now)));
@@ -56,11 +56,14 @@ final class LibraryHints {
    * Returns the libraries of the newest jobs first. A job that has not run yet is left out, because
    * the agents that are deploying that job need their downloads more urgently.
    */
-  private static List<Library> inUse(ClusterState state) {
+  private static List<Library> inUse(ClusterState state, String pool) {
     Deque<JobState> newest = new ArrayDeque<>();
     for (JobState job : state.jobs().values()) {
       boolean hasRun = job.status() == JobStatus.RUNNING || !job.newestCompleted().isNone();
-      if (!job.spec().libraries().isEmpty() && !job.status().isEnded() && hasRun) {
+      if (!job.spec().libraries().isEmpty()
+          && !job.status().isEnded()
+          && hasRun
+          && job.pool().equals(pool)) {
         newest.addFirst(job);
       }
     }

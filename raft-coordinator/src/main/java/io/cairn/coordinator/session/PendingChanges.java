@@ -1,5 +1,6 @@
 package io.cairn.coordinator.session;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
 import io.cairn.coordinator.checkpoint.event.JobHeld;
@@ -40,7 +41,7 @@ final class PendingChanges {
   synchronized boolean add(Applied applied) {
     for (Change change : applied.step().changes()) {
       Event event = change.event();
-      if (event instanceof Event.RegisterAgent || event instanceof Event.AgentLost) {
+      if (event instanceof AgentEvent.RegisterAgent || event instanceof AgentEvent.AgentLost) {
         agents = true;
         addChanged(change.before(), change.after());
       } else if (event instanceof HealthEvent.TasksEvicted evicted) {

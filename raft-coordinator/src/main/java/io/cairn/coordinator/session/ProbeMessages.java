@@ -58,23 +58,37 @@ final class ProbeMessages {
     return agent != null
         && agent.isExcluded()
         && state.agents().entries().values().stream()
-            .anyMatch(other -> other.status() == AgentStatus.REGISTERED && !other.isExcluded());
+            .anyMatch(
+                other ->
+                    other.status() == AgentStatus.REGISTERED
+                        && !other.isExcluded()
+                        && other.pool().equals(agent.pool()));
   }
 
-  /** Returns the registered agents that follow this one in the ring of all ids. */
+  /**
+   * Returns the registered agents that follow this one in the ring of its pool's ids. Pools
+   * exchange no records, so a firewall may stand between them.
+   */
   static List<ProbedPeer> peersOf(AgentId self, ClusterState state) {
     List<ProbedPeer> peers = new ArrayList<>();
     NavigableMap<AgentId, AgentState> agents = state.agents().entries();
+    String pool = poolOf(self, state);
     AgentId at = self;
     for (int left = agents.size() - 1; left > 0 && peers.size() < PEERS; left--) {
       Map.Entry<AgentId, AgentState> next = agents.higherEntry(at);
       AgentState agent = (next == null ? agents.firstEntry() : next).getValue();
       at = agent.id();
-      if (agent.status() == AgentStatus.REGISTERED) {
+      if (agent.status() == AgentStatus.REGISTERED && agent.pool().equals(pool)) {
         peers.add(
             ProbedPeer.newBuilder().setHost(agent.dataHost()).setPort(agent.dataPort()).build());
       }
     }
     return peers;
+  }
+
+  /** Returns the agent's pool, or an empty string if the agent has been removed. */
+  static String poolOf(AgentId id, ClusterState state) {
+    AgentState agent = state.agent(id);
+    return agent == null ? "" : agent.pool();
   }
 }

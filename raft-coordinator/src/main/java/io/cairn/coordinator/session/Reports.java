@@ -1,5 +1,6 @@
 package io.cairn.coordinator.session;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.Outcome;
@@ -81,7 +82,7 @@ final class Reports {
           replicated.propose(
               term,
               List.of(
-                  new Event.AgentLost(
+                  new AgentEvent.AgentLost(
                       session.agent(), session.incarnation(), SalvageWait.OFFERED, true)));
     }
   }
@@ -95,7 +96,7 @@ final class Reports {
     if (term != null && StoppingAgents.isUnrecorded(replicated.state(), session.agent())) {
       var unused =
           replicated.propose(
-              term, List.of(new Event.AgentStopping(session.agent(), session.incarnation())));
+              term, List.of(new AgentEvent.AgentStopping(session.agent(), session.incarnation())));
     }
   }
 

@@ -3,6 +3,7 @@ package io.cairn.coordinator.admin;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.coordinator.admin.views.ProgressQueries;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
@@ -191,8 +192,8 @@ public final class AdminFixture implements AutoCloseable {
     int tasks = sources + 1;
     replica.applyAsOther(
         List.of(
-            new Event.RegisterAgent(
-                new AgentId("a1"), "n", "127.0.0.1", 9, tasks, SalvageWait.NONE, "")));
+            new AgentEvent.RegisterAgent(
+                new AgentId("a1"), "n", "127.0.0.1", 9, tasks, SalvageWait.NONE, "", "")));
     Placement place = new Placement(new AgentId("a1"), new Incarnation(1));
     replica.applyAsOther(
         List.of(

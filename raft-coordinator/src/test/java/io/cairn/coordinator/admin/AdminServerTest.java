@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
@@ -110,8 +111,8 @@ class AdminServerTest {
   }
 
   private static Event registration(int slots) {
-    return new Event.RegisterAgent(
-        new AgentId("a1"), "n", "127.0.0.1", 9, slots, SalvageWait.NONE, "");
+    return new AgentEvent.RegisterAgent(
+        new AgentId("a1"), "n", "127.0.0.1", 9, slots, SalvageWait.NONE, "", "");
   }
 
   private long submitAndRun() throws Exception {

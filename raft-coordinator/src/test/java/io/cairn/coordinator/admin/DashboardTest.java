@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.coordinator.admin.views.EventStream;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.AgentId;
@@ -138,8 +139,8 @@ class DashboardTest {
       assertEquals("c1", next(lines).path("leader").asText());
       replica.applyAsOther(
           List.of(
-              new Event.RegisterAgent(
-                  new AgentId("a1"), "n", "127.0.0.1", 9, 4, SalvageWait.NONE, "")));
+              new AgentEvent.RegisterAgent(
+                  new AgentId("a1"), "n", "127.0.0.1", 9, 4, SalvageWait.NONE, "", "")));
       JsonNode change = next(lines);
       assertTrue(change.path("cluster").asBoolean());
       assertEquals(0, change.path("jobs").size());

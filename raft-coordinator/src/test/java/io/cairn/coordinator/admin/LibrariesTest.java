@@ -20,6 +20,7 @@ import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.codec.RequiredLevel;
 import io.cairn.coordinator.codec.StoredMetadata;
@@ -189,7 +190,8 @@ class LibrariesTest {
     new Thread(asking).start();
     List<JobPlans.Question> asked = new ArrayList<>();
     Await.until(
-        "an agent is asked", () -> asked.addAll(admin.progress.plans().next(new AgentId("a1"))));
+        "an agent is asked",
+        () -> asked.addAll(admin.progress.plans().next(new AgentId("a1"), Pools.DEFAULT)));
     assertEquals(List.of(library("a", 0)), asked.get(0).libraries());
     admin
         .progress

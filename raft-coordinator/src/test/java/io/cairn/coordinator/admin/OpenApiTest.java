@@ -18,6 +18,7 @@ import io.cairn.coordinator.checkpoint.member.Symptom;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.http.GraphInfos;
 import io.cairn.coordinator.http.Json;
@@ -172,6 +173,7 @@ class OpenApiTest {
     valid("get", "/whoami", admin.get("whoami"));
     valid("get", "/cluster", admin.get("cluster"));
     valid("get", "/agents", admin.get("agents"));
+    valid("get", "/pools", admin.get("pools"));
     valid("post", "/agents/{agent}/drain", byPerson("agents/a1/drain"));
     valid("get", "/agents", admin.get("agents"));
     valid("post", "/agents/{agent}/undrain", byPerson("agents/a1/undrain"));
@@ -193,6 +195,10 @@ class OpenApiTest {
     valid("post", "/jobs/{job}/bad-records", admin.post("jobs/1/bad-records", skip));
     valid("get", "/jobs/{job}/bad-records", admin.get("jobs/1/bad-records"));
     valid("post", "/jobs/{job}/restart", byPerson("jobs/1/restart"));
+    valid(
+        "post",
+        "/jobs/{job}/move",
+        admin.post("jobs/1/move", "{\"requestId\":\"m\",\"who\":\"ada\",\"pool\":\"default\"}"));
     valid(
         "post",
         "/jobs/{job}/rescale",
@@ -370,10 +376,10 @@ class OpenApiTest {
     Thread agent =
         new Thread(
             () -> {
-              List<JobPlans.Question> asked = plans.next(new AgentId("a1"));
+              List<JobPlans.Question> asked = plans.next(new AgentId("a1"), Pools.DEFAULT);
               while (asked.isEmpty() && !Thread.interrupted()) {
                 Thread.onSpinWait();
-                asked = plans.next(new AgentId("a1"));
+                asked = plans.next(new AgentId("a1"), Pools.DEFAULT);
               }
               asked.forEach(
                   each ->

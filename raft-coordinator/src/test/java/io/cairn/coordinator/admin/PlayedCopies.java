@@ -2,7 +2,7 @@ package io.cairn.coordinator.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.AgentId;
@@ -38,8 +38,8 @@ public final class PlayedCopies {
     admin.replica.applyAsOther(
         List.of(
             new MemberEvent.FormatRaised(FormatLevel.NEWEST),
-            new Event.RegisterAgent(
-                STANDBY, "m", "127.0.0.1", 10, sources + 1, SalvageWait.NONE, "west")));
+            new AgentEvent.RegisterAgent(
+                STANDBY, "m", "127.0.0.1", 10, sources + 1, SalvageWait.NONE, "west", "")));
     want(1);
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
@@ -199,14 +200,14 @@ class StateAlarmsTest {
     AgentId agent = Scenario.PLACE.agent();
     for (int attempt = 1; attempt <= 4; attempt++) {
       scenario
-          .then(new Event.AgentDraining("drain" + attempt, agent, true, "ada", 5))
+          .then(new AgentEvent.AgentDraining("drain" + attempt, agent, true, "ada", 5))
           .then(Samples.request(1, CheckpointKind.RELOCATION, ""));
       for (int task = 0; task < tasks; task++) {
         scenario.then(Samples.inlineAck(1, attempt, task, attempt));
       }
       scenario
           .then(Samples.durable(1, attempt))
-          .then(new Event.AgentDraining("undrain" + attempt, agent, false, "ada", 5))
+          .then(new AgentEvent.AgentDraining("undrain" + attempt, agent, false, "ada", 5))
           .then(Samples.start(1, attempt, attempt, tasks, Scenario.PLACE))
           .allRunning(attempt + 1L);
     }
@@ -320,8 +321,8 @@ class StateAlarmsTest {
   void lostAndDrainedAgentsAreWarnings() {
     Scenario scenario = Scenario.bootstrapped();
     AgentId lost = new AgentId("a1");
-    scenario.then(new Event.AgentLost(lost, new Incarnation(1), SalvageWait.NONE, false));
-    scenario.then(new Event.AgentDraining("r", new AgentId("a2"), true, "ada", 1_000_000));
+    scenario.then(new AgentEvent.AgentLost(lost, new Incarnation(1), SalvageWait.NONE, false));
+    scenario.then(new AgentEvent.AgentDraining("r", new AgentId("a2"), true, "ada", 1_000_000));
     assertEquals(
         "warning a1: agent is lost; last seen at "
             + scenario.state().agent(lost).dataHost()

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
@@ -27,7 +28,7 @@ class AgentLimitTest {
   }
 
   private static Event lost(int number) {
-    return new Event.AgentLost(
+    return new AgentEvent.AgentLost(
         new AgentId("a" + number), new Incarnation(number), SalvageWait.NONE, true);
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -28,16 +29,16 @@ class DrainTest {
   private static final Placement ELSEWHERE = new Placement(new AgentId("a2"), new Incarnation(2));
 
   private static Event drain(boolean draining, String requestId) {
-    return new Event.AgentDraining(requestId, A1, draining, "ada", 77);
+    return new AgentEvent.AgentDraining(requestId, A1, draining, "ada", 77);
   }
 
   @Test
   void onlyAnAgentThatIsLostCanBeRemoved() {
     Scenario scenario = Scenario.running(Samples.pipeline("job", 1));
-    Event removal = new Event.AgentRemoved("r1", A1, "ada");
+    Event removal = new AgentEvent.AgentRemoved("r1", A1, "ada");
     assertFalse(scenario.then(removal).last().isAccepted());
-    scenario.then(new Event.AgentLost(A1, new Incarnation(1), SalvageWait.NONE, true));
-    assertTrue(scenario.then(new Event.AgentRemoved("r2", A1, "ada")).last().isAccepted());
+    scenario.then(new AgentEvent.AgentLost(A1, new Incarnation(1), SalvageWait.NONE, true));
+    assertTrue(scenario.then(new AgentEvent.AgentRemoved("r2", A1, "ada")).last().isAccepted());
     assertNull(scenario.state().agent(A1));
     scenario.then(Samples.register("a1", "n1", 4));
     assertTrue(agent(scenario).incarnation().value() > 1, "it is a new one");
@@ -126,7 +127,7 @@ class DrainTest {
 
   @Test
   void anAgentThatNobodyKnowsIsNotDrained() {
-    Event event = new Event.AgentDraining("r1", new AgentId("a9"), true, "ada", 1);
+    Event event = new AgentEvent.AgentDraining("r1", new AgentId("a9"), true, "ada", 1);
     assertFalse(running().then(event).last().isAccepted());
   }
 
@@ -136,7 +137,7 @@ class DrainTest {
         running()
             .then(drain(true, "r1"))
             .then(relocate())
-            .then(new Event.AgentLost(A1, new Incarnation(1), SalvageWait.NONE, false));
+            .then(new AgentEvent.AgentLost(A1, new Incarnation(1), SalvageWait.NONE, false));
     assertEquals(AgentStatus.LOST, agent(scenario).shownStatus());
     assertEquals(AbortReason.TASK_LOST, scenario.checkpoint(2).abort());
     assertEquals(JobStatus.RESTARTING, scenario.job().status());

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.rules.Slots;
@@ -106,10 +107,10 @@ final class Invariants {
     if (event instanceof Event.SettingsChanged change) {
       return "settings " + change.requestId();
     }
-    if (event instanceof Event.AgentDraining drain) {
+    if (event instanceof AgentEvent.AgentDraining drain) {
       return "drain " + drain.requestId();
     }
-    if (event instanceof Event.AgentRemoved removed) {
+    if (event instanceof AgentEvent.AgentRemoved removed) {
       return "agent-removal " + removed.requestId();
     }
     if (event instanceof Event.SavepointDeleted deleted) {

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.rules.JobChange;
@@ -180,7 +181,8 @@ final class JobMoves {
       return said.with(SalvageWait.OFFERED);
     }
     Placement host = job.attempt().placement().get(anyTask());
-    return new Event.AgentLost(host.agent(), host.incarnation(), new SalvageWait(10_000, 0), false);
+    return new AgentEvent.AgentLost(
+        host.agent(), host.incarnation(), new SalvageWait(10_000, 0), false);
   }
 
   private Event stopping() {

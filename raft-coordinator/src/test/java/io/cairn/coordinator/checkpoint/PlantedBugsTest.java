@@ -3,6 +3,7 @@ package io.cairn.coordinator.checkpoint;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
@@ -177,7 +178,7 @@ class PlantedBugsTest {
         (state, batch) -> {
           Step step = StateMachine.apply(state, batch);
           ClusterState next = step.next();
-          return batch.events().get(0) instanceof Event.AgentLost
+          return batch.events().get(0) instanceof AgentEvent.AgentLost
               ? changed(
                   step,
                   next.withJobs(

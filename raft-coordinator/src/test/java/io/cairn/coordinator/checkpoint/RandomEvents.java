@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.AgentKilled;
 import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
@@ -175,19 +176,19 @@ final class RandomEvents {
     if (known != null && chance(30)) {
       long shift = chance(20) ? random.nextInt(3) : 0;
       Incarnation lost = new Incarnation(known.incarnation().value() + shift);
-      return new Event.AgentLost(known.id(), lost, salvage(), false);
+      return new AgentEvent.AgentLost(known.id(), lost, salvage(), false);
     }
     if (known != null && chance(15)) {
       int request = random.nextInt(200);
       return request % 8 == 0
-          ? new Event.AgentRemoved("r" + request, known.id(), "ada")
-          : new Event.AgentDraining(
+          ? new AgentEvent.AgentRemoved("r" + request, known.id(), "ada")
+          : new AgentEvent.AgentDraining(
               "d" + request, known.id(), chance(40), "ada", random.nextInt(3));
     }
     String nonce = known == null || chance(30) ? "n" + random.nextInt(8) : known.nonce();
     int slots = chance(5) ? 0 : 12;
-    return new Event.RegisterAgent(
-        new AgentId(name), nonce, "127.0.0.1", chance(5) ? 0 : 4000, slots, salvage(), "");
+    return new AgentEvent.RegisterAgent(
+        new AgentId(name), nonce, "127.0.0.1", chance(5) ? 0 : 4000, slots, salvage(), "", "");
   }
 
   private SalvageWait salvage() {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
@@ -168,12 +169,12 @@ class RegionRestartTest {
             .then(startAt(OTHER, Scenario.PLACE, OTHER, Scenario.PLACE))
             .then(status(1, 2, 0, TaskPhase.RUNNING, 0))
             .then(status(1, 2, 2, TaskPhase.RUNNING, 0));
-    s.then(new Event.AgentLost(OTHER.agent(), OTHER.incarnation(), SalvageWait.NONE, false));
+    s.then(new AgentEvent.AgentLost(OTHER.agent(), OTHER.incarnation(), SalvageWait.NONE, false));
     assertTrue(s.job().attempt().regions().isDown(0));
     assertFalse(s.job().attempt().regions().isDown(1));
 
     Placement a1 = Scenario.PLACE;
-    s.then(new Event.AgentLost(a1.agent(), a1.incarnation(), SalvageWait.NONE, false));
+    s.then(new AgentEvent.AgentLost(a1.agent(), a1.incarnation(), SalvageWait.NONE, false));
     assertFalse(s.job().attempt().isPartlyDown(), "no region is left");
     assertEquals(2, s.job().counters().restarts(), "one failure after the other");
   }

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
@@ -222,7 +223,7 @@ class RescaleTest {
         Scenario.running(JOB)
             .then(rescale(20))
             .then(
-                new Event.AgentLost(
+                new AgentEvent.AgentLost(
                     new AgentId("a1"), new Incarnation(1), SalvageWait.NONE, false));
     assertEquals(List.of(1, 1, 1), parallelism(scenario));
     assertTrue(

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
@@ -44,7 +45,7 @@ class SalvageTest {
   }
 
   private static Event lost(long salvageMillis) {
-    return new Event.AgentLost(
+    return new AgentEvent.AgentLost(
         new AgentId("a1"), new Incarnation(1), new SalvageWait(salvageMillis, 0), false);
   }
 
@@ -53,8 +54,8 @@ class SalvageTest {
   }
 
   private static Event back() {
-    return new Event.RegisterAgent(
-        new AgentId("a1"), "n1b", "127.0.0.1", 4000, 40, new SalvageWait(WAIT, 0), "");
+    return new AgentEvent.RegisterAgent(
+        new AgentId("a1"), "n1b", "127.0.0.1", 4000, 40, new SalvageWait(WAIT, 0), "", "");
   }
 
   @Test

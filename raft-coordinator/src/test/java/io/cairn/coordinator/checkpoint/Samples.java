@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
@@ -107,8 +108,8 @@ public final class Samples {
 
   /** Registers an agent. */
   public static Event register(String agent, String nonce, int slots) {
-    return new Event.RegisterAgent(
-        new AgentId(agent), nonce, "127.0.0.1", 4000, slots, SalvageWait.NONE, "");
+    return new AgentEvent.RegisterAgent(
+        new AgentId(agent), nonce, "127.0.0.1", 4000, slots, SalvageWait.NONE, "", "");
   }
 
   /** An ack whose handle is inline. */

@@ -3,6 +3,7 @@ package io.cairn.coordinator.checkpoint;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
@@ -120,12 +121,12 @@ public final class SeveralJobs {
   public SeveralJobs lose(String agent) {
     Placement place = place(agent);
     return then(
-        new Event.AgentLost(place.agent(), place.incarnation(), SalvageWait.OFFERED, false));
+        new AgentEvent.AgentLost(place.agent(), place.incarnation(), SalvageWait.OFFERED, false));
   }
 
   @CanIgnoreReturnValue
   public SeveralJobs drain(String agent) {
-    return then(new Event.AgentDraining(request(), new AgentId(agent), true, "ada", 0));
+    return then(new AgentEvent.AgentDraining(request(), new AgentId(agent), true, "ada", 0));
   }
 
   /** Submits a job that continues its name. */

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
@@ -111,7 +112,7 @@ class TablesTest {
             executing(),
             s ->
                 s.then(
-                    new Event.AgentLost(
+                    new AgentEvent.AgentLost(
                         new AgentId("a1"), new Incarnation(1), SalvageWait.NONE, false)),
             CheckpointStatus.ABORTED),
         checkpoint(
@@ -119,7 +120,7 @@ class TablesTest {
             committing(),
             s ->
                 s.then(
-                    new Event.AgentLost(
+                    new AgentEvent.AgentLost(
                         new AgentId("a1"), new Incarnation(1), SalvageWait.NONE, false)),
             CheckpointStatus.COMMITTING),
         checkpoint(
@@ -302,12 +303,12 @@ class TablesTest {
     AgentId id = new AgentId("a3");
     assertFalse(
         scenario
-            .then(new Event.RegisterAgent(id, "n", "h", 0, 1, SalvageWait.NONE, ""))
+            .then(new AgentEvent.RegisterAgent(id, "n", "h", 0, 1, SalvageWait.NONE, "", ""))
             .last()
             .isAccepted());
     assertFalse(
         scenario
-            .then(new Event.RegisterAgent(id, "n", "h", 1, 0, SalvageWait.NONE, ""))
+            .then(new AgentEvent.RegisterAgent(id, "n", "h", 1, 0, SalvageWait.NONE, "", ""))
             .last()
             .isAccepted());
   }

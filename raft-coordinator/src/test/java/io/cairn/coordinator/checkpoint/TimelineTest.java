@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
@@ -126,7 +127,7 @@ class TimelineTest {
     long before = state.timeline().sequence();
     apply(
         5,
-        new Event.AgentLost(
+        new AgentEvent.AgentLost(
             Scenario.PLACE.agent(), Scenario.PLACE.incarnation(), SalvageWait.NONE, false));
     assertEquals(
         List.of(

@@ -9,6 +9,7 @@ import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
 import io.cairn.coordinator.checkpoint.SeveralJobs;
 import io.cairn.coordinator.checkpoint.StateMachine;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
@@ -75,7 +76,8 @@ class FormatLevelTest {
     }
     if (level >= 9) {
       events.add(
-          new Event.RegisterAgent(new AgentId("a4"), "n4", "h", 1, 1, SalvageWait.NONE, "west"));
+          new AgentEvent.RegisterAgent(
+              new AgentId("a4"), "n4", "h", 1, 1, SalvageWait.NONE, "west", ""));
       events.add(Samples.settings(4, "standby", Setting.STANDBY_COPIES, 1L));
     }
     if (level >= 10) {
@@ -113,7 +115,7 @@ class FormatLevelTest {
         Samples.settings(7, "range", Setting.MAX_PARALLELISM, 4L, Setting.JOB_LIST, 1L),
         Samples.start(7, 0, 0, 1, place),
         new Event.LoadMeasured(new JobId(7), new Attempt(1), scaling),
-        new Event.AgentStopping(place.agent(), place.incarnation()));
+        new AgentEvent.AgentStopping(place.agent(), place.incarnation()));
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.cairn.coordinator.checkpoint.value.Coded;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.NotStored;
 import io.cairn.coordinator.checkpoint.value.Reserved;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.codec.Schema.Level;
 import io.cairn.coordinator.codec.Schema.Member;
 import io.cairn.coordinator.codec.Schema.Shape;
@@ -212,6 +213,13 @@ final class SchemaBuilder {
         fields.add(new Member(setting.field(), snakeCase(setting.shown()), shape, level, ""));
       }
     }
+    fields.add(
+        new Member(
+            PolicyFormat.POOL_FIELD,
+            "pool",
+            Shape.of("string"),
+            new Level(RuleLevel.POOLS, false),
+            ""));
     return fields;
   }
 

@@ -11,6 +11,7 @@ import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
 import io.cairn.coordinator.checkpoint.SeveralJobs;
 import io.cairn.coordinator.checkpoint.StateMachine;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.BackupEnded;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
@@ -286,8 +287,9 @@ class SchemaDecodingTest {
         new Event.BadRecordsOverridden("bad", job, skip),
         new Event.SubmitJob("refused", Samples.spec("marked", marked, Samples.POLICY)),
         new Event.FilesMissing(job, List.of(Samples.segment(1, 1, "lost"))),
-        new Event.AgentRemoved("remove", new AgentId("a2"), "ada"),
-        new Event.RegisterAgent(new AgentId("a3"), "n3", "h", 1, 1, SalvageWait.NONE, "west"),
+        new AgentEvent.AgentRemoved("remove", new AgentId("a2"), "ada"),
+        new AgentEvent.RegisterAgent(
+            new AgentId("a3"), "n3", "h", 1, 1, SalvageWait.NONE, "west", ""),
         new Event.SubmitJob(
             "copied",
             Samples.spec("copied", graph, Samples.POLICY.with(Setting.STANDBY_COPIES, 1))),
@@ -334,7 +336,8 @@ class SchemaDecodingTest {
   @Test
   void valuesAppearUnderTheNamesOfTheirComponents() throws IOException {
     Event lost =
-        new Event.AgentLost(new AgentId("a1"), new Incarnation(7), new SalvageWait(900, 80), true);
+        new AgentEvent.AgentLost(
+            new AgentId("a1"), new Incarnation(7), new SalvageWait(900, 80), true);
     assertEquals(
         "version: 1 elapsed_millis: 5 wall_millis: 6 events { agent_lost { agent: \"a1\""
             + " incarnation: 7 salvage_at_most_millis: 900 stopped: true"

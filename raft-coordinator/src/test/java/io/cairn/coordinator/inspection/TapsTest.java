@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -43,7 +44,7 @@ class TapsTest {
   void deploy() {
     apply(new Event.Bootstrap("cluster-1"));
     for (AgentId agent : List.of(A1, A2, A3)) {
-      apply(new Event.RegisterAgent(agent, "n", "127.0.0.1", 9, 4, SalvageWait.NONE, ""));
+      apply(new AgentEvent.RegisterAgent(agent, "n", "127.0.0.1", 9, 4, SalvageWait.NONE, "", ""));
     }
     apply(new Event.SubmitJob("r", Scenario.spec(Scenario.policy(0, 60_000))));
     start(Attempt.NONE, A1, A2, A3, A3);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.cairn.coordinator.checkpoint.Samples;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.rules.Slots;
@@ -38,7 +39,7 @@ final class ChainPlacementTest {
 
   private static void lose(Scenario s, String agent) {
     Placement lost = s.place(agent);
-    s.apply(new Event.AgentLost(lost.agent(), lost.incarnation(), SalvageWait.NONE, false));
+    s.apply(new AgentEvent.AgentLost(lost.agent(), lost.incarnation(), SalvageWait.NONE, false));
     s.elapse(60_000);
   }
 
@@ -95,7 +96,7 @@ final class ChainPlacementTest {
   @Test
   void aDrainedAgentIsLeftWhenTheChainsFitElsewhere() {
     Scenario s = running(7, 2, 4);
-    s.apply(new Event.AgentDraining("d", s.place("a1").agent(), true, "ada", 0));
+    s.apply(new AgentEvent.AgentDraining("d", s.place("a1").agent(), true, "ada", 0));
     Event move = new Event.CheckpointRequest(Scenario.JOB, CheckpointKind.RELOCATION, "");
     assertFalse(s.proposals().contains(move));
     s.apply(new MemberEvent.FormatRaised(8));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class DrainDutiesTest {
   private static Scenario draining() {
     Scenario scenario = Scenario.running();
-    scenario.apply(new Event.AgentDraining("r1", new AgentId("a1"), true, "ada", 5));
+    scenario.apply(new AgentEvent.AgentDraining("r1", new AgentId("a1"), true, "ada", 5));
     return scenario;
   }
 
@@ -48,7 +49,7 @@ class DrainDutiesTest {
   void itWaitsForACheckpointInProgress() {
     Scenario scenario = Scenario.running();
     scenario.request(CheckpointKind.PERIODIC);
-    scenario.apply(new Event.AgentDraining("r1", new AgentId("a1"), true, "ada", 5));
+    scenario.apply(new AgentEvent.AgentDraining("r1", new AgentId("a1"), true, "ada", 5));
     assertEquals(List.of(), requested(scenario));
     scenario.ack(1, 0, 1, 2, 3);
     scenario.complete(1);
@@ -58,7 +59,7 @@ class DrainDutiesTest {
   @Test
   void withoutRoomElsewhereItStaysAndGoesOnCheckpointing() {
     Scenario scenario = draining();
-    scenario.apply(new Event.AgentDraining("r2", new AgentId("a2"), true, "ada", 5));
+    scenario.apply(new AgentEvent.AgentDraining("r2", new AgentId("a2"), true, "ada", 5));
     assertEquals(List.of(CheckpointKind.PERIODIC), requested(scenario));
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
 import io.cairn.coordinator.checkpoint.member.Symptom;
@@ -111,7 +112,7 @@ class HealthDutiesTest {
   @Test
   void anExclusionOutlivesTheLeaderAndTheAgentsProcess() {
     breakDisk();
-    s.apply(new Event.RegisterAgent(A2, "again", "a2", 1, 4, SalvageWait.NONE, ""));
+    s.apply(new AgentEvent.RegisterAgent(A2, "again", "a2", 1, 4, SalvageWait.NONE, "", ""));
     s.copies("a2", Map.of());
     s.examiner = new Examiner(true, CompletableFuture::new);
     pass(100);
@@ -202,14 +203,14 @@ class HealthDutiesTest {
     breakDisk();
     assertFalse(isBarred());
     assertTrue(s.placement().contains("a2"));
-    s.apply(new Event.AgentDraining("d", A2, true, "ada", 0));
+    s.apply(new AgentEvent.AgentDraining("d", A2, true, "ada", 0));
     pass(5);
     assertFalse(s.placement().contains("a2"));
   }
 
   @Test
   void aDrainWhoseCutTimesOutMovesTheTasksFromTheLastCheckpoint() {
-    s.apply(new Event.AgentDraining("d", A2, true, "ada", 0));
+    s.apply(new AgentEvent.AgentDraining("d", A2, true, "ada", 0));
     s.request(CheckpointKind.RELOCATION);
     pass(599);
     assertTrue(s.placement().contains("a2"));

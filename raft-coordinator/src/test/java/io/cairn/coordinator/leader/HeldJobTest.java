@@ -3,6 +3,7 @@ package io.cairn.coordinator.leader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -45,7 +46,7 @@ final class HeldJobTest {
             .boxed()
             .toArray(Integer[]::new);
     assertTrue(copies.length > 0);
-    s.apply(new Event.AgentLost(away.agent(), away.incarnation(), SalvageWait.NONE, false));
+    s.apply(new AgentEvent.AgentLost(away.agent(), away.incarnation(), SalvageWait.NONE, false));
     s.elapse(60_000);
     s.start();
     restoreFails(s);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -22,16 +23,17 @@ class JobPlansTest {
   private final JobPlans plans = new JobPlans(nanos::get);
 
   private CompletableFuture<JobPlans.Answer> ask() {
-    return plans.ask("0".repeat(64), List.of(), "", Map.of()).orElseThrow();
+    return plans.ask(Pools.DEFAULT, "0".repeat(64), List.of(), "", Map.of()).orElseThrow();
   }
 
   @Test
   void anAgentIsAskedOnceAndItsAnswerCounts() {
     CompletableFuture<JobPlans.Answer> answer = ask();
-    List<JobPlans.Question> questions = plans.next(ONE);
+    assertTrue(plans.next(OTHER, "reports").isEmpty(), "only its pool may load the code");
+    List<JobPlans.Question> questions = plans.next(ONE, Pools.DEFAULT);
     assertEquals(1, questions.size());
-    assertTrue(plans.next(ONE).isEmpty());
-    assertTrue(plans.next(OTHER).isEmpty(), "one at a time");
+    assertTrue(plans.next(ONE, Pools.DEFAULT).isEmpty());
+    assertTrue(plans.next(OTHER, Pools.DEFAULT).isEmpty(), "one at a time");
     plans.answered(questions.get(0).number(), ANSWER);
     assertEquals(ANSWER, answer.join());
     plans.answered(questions.get(0).number(), ANSWER); // once more, after a lost confirmation
@@ -40,10 +42,10 @@ class JobPlansTest {
   @Test
   void whenOneIsSilentTheNextIsAsked() {
     CompletableFuture<JobPlans.Answer> answer = ask();
-    assertFalse(plans.next(ONE).isEmpty());
+    assertFalse(plans.next(ONE, Pools.DEFAULT).isEmpty());
     nanos.addAndGet(JobPlans.TURN_NANOS + 1);
-    assertTrue(plans.next(ONE).isEmpty(), "it had its turn");
-    assertFalse(plans.next(OTHER).isEmpty());
+    assertTrue(plans.next(ONE, Pools.DEFAULT).isEmpty(), "it had its turn");
+    assertFalse(plans.next(OTHER, Pools.DEFAULT).isEmpty());
     assertFalse(answer.isDone());
   }
 
@@ -53,8 +55,8 @@ class JobPlansTest {
     for (int i = 1; i < JobPlans.MOST; i++) {
       var unused = ask();
     }
-    assertTrue(plans.ask("0".repeat(64), List.of(), "", Map.of()).isEmpty());
+    assertTrue(plans.ask(Pools.DEFAULT, "0".repeat(64), List.of(), "", Map.of()).isEmpty());
     first.cancel(false); // whoever asked is gone
-    assertTrue(plans.ask("0".repeat(64), List.of(), "", Map.of()).isPresent());
+    assertTrue(plans.ask(Pools.DEFAULT, "0".repeat(64), List.of(), "", Map.of()).isPresent());
   }
 }

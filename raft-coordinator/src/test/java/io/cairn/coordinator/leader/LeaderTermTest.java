@@ -3,6 +3,7 @@ package io.cairn.coordinator.leader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.coordinator.checkpoint.StateMachine;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
@@ -72,7 +73,8 @@ final class LeaderTermTest {
     List<Event> events = new ArrayList<>(List.of(new Event.Bootstrap("cluster")));
     for (int agent = 1; agent <= 3; agent++) {
       AgentId id = new AgentId("a" + agent);
-      events.add(new Event.RegisterAgent(id, "nonce", "host", agent, 4, SalvageWait.NONE, ""));
+      events.add(
+          new AgentEvent.RegisterAgent(id, "nonce", "host", agent, 4, SalvageWait.NONE, "", ""));
     }
     return StateMachine.apply(ClusterState.empty(), new Batch(0, 1, events)).next();
   }
@@ -85,7 +87,7 @@ final class LeaderTermTest {
     for (; millis <= untilMillis; millis += STEP_MILLIS) {
       long unused = term.step(new LeaderLoop.Latest(state, nanos()));
     }
-    return proposed.stream().filter(Event.AgentLost.class::isInstance).count();
+    return proposed.stream().filter(AgentEvent.AgentLost.class::isInstance).count();
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.StateMachine;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
@@ -33,7 +34,8 @@ final class LeaderViewBuilderTest {
                   1,
                   List.of(
                       new Event.Bootstrap("cluster"),
-                      new Event.RegisterAgent(AGENT, "nonce", "host", 1, 4, SalvageWait.NONE, ""))))
+                      new AgentEvent.RegisterAgent(
+                          AGENT, "nonce", "host", 1, 4, SalvageWait.NONE, "", ""))))
           .next();
   private Lateness lateness = Lateness.NONE;
   private long millis = 1;
@@ -67,7 +69,8 @@ final class LeaderViewBuilderTest {
       boolean unused = isHeardAfter(500);
     }
     AgentId late = new AgentId("a2");
-    Event registration = new Event.RegisterAgent(late, "nonce", "host", 2, 4, SalvageWait.NONE, "");
+    Event registration =
+        new AgentEvent.RegisterAgent(late, "nonce", "host", 2, 4, SalvageWait.NONE, "", "");
     ClusterState after = StateMachine.apply(state, new Batch(0, 1, List.of(registration))).next();
     assertTrue(isHeardAfter(10, after, late), "its session has not begun yet");
     for (long passed = 0; passed < LEASE_MILLIS - 500; passed += 500) {
@@ -89,7 +92,8 @@ final class LeaderViewBuilderTest {
                     0,
                     1,
                     List.of(
-                        new Event.AgentLost(AGENT, new Incarnation(1), SalvageWait.NONE, false))))
+                        new AgentEvent.AgentLost(
+                            AGENT, new Incarnation(1), SalvageWait.NONE, false))))
             .next();
     boolean unused = isHeardAfter(500, lost, AGENT);
     assertTrue(isHeardAfter(500), "it has registered again");
@@ -145,7 +149,8 @@ final class LeaderViewBuilderTest {
     LeaderViewBuilder builder = withShortLease();
     assertEquals(1_200, afterHeartbeats(builder, 6_000).leaseMillis());
     AgentId late = new AgentId("a2");
-    Event registration = new Event.RegisterAgent(late, "nonce", "host", 2, 4, SalvageWait.NONE, "");
+    Event registration =
+        new AgentEvent.RegisterAgent(late, "nonce", "host", 2, 4, SalvageWait.NONE, "", "");
     ClusterState after = StateMachine.apply(state, new Batch(0, 1, List.of(registration))).next();
     for (long silent = 0; silent <= LEASE_MILLIS; silent += 200) {
       liveness.heard(AGENT, new Incarnation(1));
@@ -226,8 +231,8 @@ final class LeaderViewBuilderTest {
     ClusterState large = state;
     for (int number = 2; number <= 60; number++) {
       Event registration =
-          new Event.RegisterAgent(
-              new AgentId("a" + number), "nonce", "host", number, 4, SalvageWait.NONE, "");
+          new AgentEvent.RegisterAgent(
+              new AgentId("a" + number), "nonce", "host", number, 4, SalvageWait.NONE, "", "");
       large = StateMachine.apply(large, new Batch(0, 1, List.of(registration))).next();
     }
     for (int number = 2; number <= 60; number++) {

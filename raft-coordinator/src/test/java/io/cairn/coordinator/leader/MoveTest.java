@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -32,7 +33,7 @@ final class MoveTest {
   private final Scenario s = Scenario.withState(GIGABYTE, "", "", "");
 
   private void drain() {
-    s.apply(new Event.AgentDraining("drain", new AgentId("a1"), true, "ada", 5));
+    s.apply(new AgentEvent.AgentDraining("drain", new AgentId("a1"), true, "ada", 5));
   }
 
   private void rescale() {
@@ -121,7 +122,7 @@ final class MoveTest {
   void anUndrainEndsTheCopying() {
     drain();
     assertNotNull(s.published().move());
-    s.apply(new Event.AgentDraining("undrain", new AgentId("a1"), false, "ada", 6));
+    s.apply(new AgentEvent.AgentDraining("undrain", new AgentId("a1"), false, "ada", 6));
     assertEquals(JobCopies.NONE, s.published());
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.admin.answer.ReplicaInfo;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -69,7 +70,7 @@ final class ReconcilerTest {
     s.silent("a2", Scenario.LEASE);
     assertEquals(
         List.of(
-            new Event.AgentLost(
+            new AgentEvent.AgentLost(
                 s.place("a2").agent(), s.place("a2").incarnation(), SalvageWait.OFFERED, false)),
         s.proposals());
   }
@@ -257,7 +258,7 @@ final class ReconcilerTest {
   void tasksStayWhereTheyWereAndSpreadWhenAnAgentIsGone() {
     Scenario s = Scenario.running();
     s.apply(
-        new Event.AgentLost(
+        new AgentEvent.AgentLost(
             s.place("a1").agent(), s.place("a1").incarnation(), SalvageWait.NONE, false));
     s.register("a3", 4);
     s.sinceBatch = 1_000;
@@ -271,8 +272,8 @@ final class ReconcilerTest {
     Scenario s = Scenario.running();
     List<Placement> before = s.job().attempt().placement();
     s.apply(
-        new Event.RegisterAgent(
-            s.place("a1").agent(), "again", "a1.example", 1000, 4, SalvageWait.NONE, ""));
+        new AgentEvent.RegisterAgent(
+            s.place("a1").agent(), "again", "a1.example", 1000, 4, SalvageWait.NONE, "", ""));
     s.sinceBatch = 1_000;
     Event.StartAttempt start = (Event.StartAttempt) s.proposals().get(0);
     assertEquals(
@@ -296,8 +297,8 @@ final class ReconcilerTest {
   void anAgentWhoseDiskIsFullGetsTasksOnlyWhereNoOtherHasRoom() {
     Scenario s = Scenario.running();
     s.apply(
-        new Event.RegisterAgent(
-            s.place("a1").agent(), "again", "a1.example", 1000, 4, SalvageWait.NONE, ""));
+        new AgentEvent.RegisterAgent(
+            s.place("a1").agent(), "again", "a1.example", 1000, 4, SalvageWait.NONE, "", ""));
     s.sinceBatch = 1_000;
     s.diskFull("a1");
     Event.StartAttempt start = (Event.StartAttempt) s.proposals().get(0);

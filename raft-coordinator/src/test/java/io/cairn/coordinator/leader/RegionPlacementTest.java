@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.Samples;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
@@ -37,7 +38,7 @@ final class RegionPlacementTest {
     assertEquals(before.get(0), before.get(2));
     assertTrue(!before.get(0).equals(before.get(1)));
     Placement lost = before.get(0);
-    s.apply(new Event.AgentLost(lost.agent(), lost.incarnation(), SalvageWait.NONE, false));
+    s.apply(new AgentEvent.AgentLost(lost.agent(), lost.incarnation(), SalvageWait.NONE, false));
     s.elapse(60_000);
     s.start();
     assertEquals(JobStatus.DEPLOYING, s.job().status());
@@ -49,7 +50,7 @@ final class RegionPlacementTest {
   void whoRunsNeedsNoSlotOnAnAgentThatIsDrained() {
     Scenario s = running();
     Placement drained = placed(s).get(1);
-    s.apply(new Event.AgentDraining("d", drained.agent(), true, "ada", 0));
+    s.apply(new AgentEvent.AgentDraining("d", drained.agent(), true, "ada", 0));
     s.apply(
         new Event.TaskStatusUpdate(
             Scenario.JOB, s.job().attemptNumber(), 0, TaskPhase.FAILED, CheckpointId.NONE, "why"));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.SeveralJobs;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -71,7 +72,8 @@ class SalvageDutiesTest {
     }
     leader.die("a2");
     Placement lost = leader.place("a2");
-    leader.apply(new Event.AgentLost(lost.agent(), lost.incarnation(), SalvageWait.OFFERED, false));
+    leader.apply(
+        new AgentEvent.AgentLost(lost.agent(), lost.incarnation(), SalvageWait.OFFERED, false));
 
     assertEquals(
         !large, leader.proposals().stream().anyMatch(Event.AbortCheckpoint.class::isInstance));

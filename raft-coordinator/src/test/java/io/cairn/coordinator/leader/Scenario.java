@@ -2,6 +2,7 @@ package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.Step;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
@@ -209,7 +210,9 @@ public final class Scenario {
   /** The agent dies and is declared lost. */
   void lose(String id) {
     die(id);
-    apply(new Event.AgentLost(new AgentId(id), place(id).incarnation(), SalvageWait.NONE, false));
+    apply(
+        new AgentEvent.AgentLost(
+            new AgentId(id), place(id).incarnation(), SalvageWait.NONE, false));
   }
 
   /** The agent sends a heartbeat with these copies. */
@@ -231,7 +234,9 @@ public final class Scenario {
   private void register(String id, int slots, String zone) {
     AgentId agent = new AgentId(id);
     String host = id + ".example";
-    apply(new Event.RegisterAgent(agent, "nonce-" + id, host, 1000, slots, SalvageWait.NONE, zone));
+    apply(
+        new AgentEvent.RegisterAgent(
+            agent, "nonce-" + id, host, 1000, slots, SalvageWait.NONE, zone, ""));
     agents.put(agent, new Seen(true, 0));
   }
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.value.AgentId;
@@ -105,7 +105,7 @@ final class StandbyPlacementTest {
   void aDrainedStandbyIsReplaced() {
     Scenario s = withStandbys("east", "west", "north", "south");
     String first = standbys(s).get(2);
-    s.apply(new Event.AgentDraining("drain", new AgentId(first), true, "ada", 5));
+    s.apply(new AgentEvent.AgentDraining("drain", new AgentId(first), true, "ada", 5));
     assertFalse(standbys(s).contains(first));
     assertFalse(standbys(s).contains("null"));
   }

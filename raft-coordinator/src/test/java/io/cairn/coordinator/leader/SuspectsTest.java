@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.AgentKilled;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
@@ -95,8 +96,8 @@ final class SuspectsTest {
 
   private void startAgent(String id) {
     scenario.apply(
-        new Event.RegisterAgent(
-            new AgentId(id), "nonce-" + seconds, id, 1, slots, SalvageWait.NONE, ""));
+        new AgentEvent.RegisterAgent(
+            new AgentId(id), "nonce-" + seconds, id, 1, slots, SalvageWait.NONE, "", ""));
     scenario.copies(id, Map.of());
   }
 
@@ -144,7 +145,7 @@ final class SuspectsTest {
 
   private void lose(Placement place) {
     scenario.apply(
-        new Event.AgentLost(place.agent(), place.incarnation(), SalvageWait.NONE, false));
+        new AgentEvent.AgentLost(place.agent(), place.incarnation(), SalvageWait.NONE, false));
     downSince.put(place.agent().value(), seconds);
     lost++;
   }
@@ -280,7 +281,7 @@ final class SuspectsTest {
     second();
     assertEquals(1, scenario.state.kills().size());
     scenario.apply(
-        new Event.RegisterAgent(place.agent(), "nonce-0", "a1", 1, slots, SalvageWait.NONE, ""));
+        new AgentEvent.RegisterAgent(place.agent(), "nonce-0", "a1", 1, slots, SalvageWait.NONE, "", ""));
     second();
     assertEquals(List.of(), scenario.state.kills());
     assertEquals(List.of(), kills.in(scenario.state));

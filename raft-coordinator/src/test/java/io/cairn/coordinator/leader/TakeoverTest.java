@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -26,8 +27,8 @@ final class TakeoverTest {
 
   private static List<String> declaredLost(Scenario s) {
     return s.proposals().stream()
-        .filter(Event.AgentLost.class::isInstance)
-        .map(event -> ((Event.AgentLost) event).agent().value())
+        .filter(AgentEvent.AgentLost.class::isInstance)
+        .map(event -> ((AgentEvent.AgentLost) event).agent().value())
         .toList();
   }
 
@@ -40,7 +41,7 @@ final class TakeoverTest {
     Scenario s = Scenario.withState(100, "", "", "");
     s.die("a1");
     assertEquals(List.of("a1"), declaredLost(s));
-    Event.AgentLost lost = (Event.AgentLost) s.proposals().get(0);
+    AgentEvent.AgentLost lost = (AgentEvent.AgentLost) s.proposals().get(0);
     assertEquals(SalvageWait.MIN_MILLIS + Scenario.LEASE, lost.salvage().atLeastMillis());
   }
 
@@ -79,7 +80,9 @@ final class TakeoverTest {
   void theWaitEndsWhenTheAgentIsBack() {
     Scenario s = Scenario.withState(GIGABYTE, "", "", "");
     s.lose("a1");
-    s.apply(new Event.RegisterAgent(new AgentId("a1"), "again", "h", 1, 4, SalvageWait.NONE, ""));
+    s.apply(
+        new AgentEvent.RegisterAgent(
+            new AgentId("a1"), "again", "h", 1, 4, SalvageWait.NONE, "", ""));
     s.copies("a1", Map.of());
     s.start();
     assertEquals(List.of("a1", "a2", "a1", "a2"), s.placement());
@@ -158,7 +161,8 @@ final class TakeoverTest {
           new Event.TaskStatusUpdate(
               Scenario.JOB, s.job().attemptNumber(), 0, TaskPhase.LOCAL, new CheckpointId(2), ""));
       Placement owner = s.place("a1");
-      s.apply(new Event.AgentLost(owner.agent(), owner.incarnation(), SalvageWait.OFFERED, false));
+      s.apply(
+          new AgentEvent.AgentLost(owner.agent(), owner.incarnation(), SalvageWait.OFFERED, false));
       assertEquals(standbys == 0 ? JobStatus.SALVAGING : JobStatus.RESTARTING, s.job().status());
     }
   }

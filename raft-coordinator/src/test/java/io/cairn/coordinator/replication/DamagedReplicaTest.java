@@ -3,6 +3,7 @@ package io.cairn.coordinator.replication;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.AgentId;
@@ -77,8 +78,8 @@ class DamagedReplicaTest {
     for (int i = from; i < to; i++) { // one at a time: an entry each
       AgentId id = new AgentId("agent-with-a-long-name-" + i);
       Event event =
-          new Event.RegisterAgent(
-              id, "nonce-" + i, "host-" + i + ".example", 9000, 4, SalvageWait.NONE, "");
+          new AgentEvent.RegisterAgent(
+              id, "nonce-" + i, "host-" + i + ".example", 9000, 4, SalvageWait.NONE, "", "");
       assertTrue(Await.get(replica.propose(term, List.of(event))).get(0).isAccepted());
     }
   }

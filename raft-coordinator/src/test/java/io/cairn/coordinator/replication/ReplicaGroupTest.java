@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.replication.GroupChangeException.Reason;
@@ -150,8 +150,8 @@ class ReplicaGroupTest {
         .propose(
             term(leader),
             List.of(
-                new Event.RegisterAgent(
-                    new AgentId(agent), "n", "127.0.0.1", 9, 4, SalvageWait.NONE, "")))
+                new AgentEvent.RegisterAgent(
+                    new AgentId(agent), "n", "127.0.0.1", 9, 4, SalvageWait.NONE, "", "")))
         .get(30, TimeUnit.SECONDS);
   }
 

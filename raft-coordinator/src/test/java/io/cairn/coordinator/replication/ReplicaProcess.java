@@ -1,5 +1,6 @@
 package io.cairn.coordinator.replication;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.Outcome;
@@ -133,7 +134,8 @@ final class ReplicaProcess implements AutoCloseable {
       for (long i = done; i < done + IN_FLIGHT; i++) {
         AgentId id = new AgentId("agent-" + i % AGENTS);
         Event event =
-            new Event.RegisterAgent(id, "nonce-" + i, "127.0.0.1", 9000, 4, SalvageWait.NONE, "");
+            new AgentEvent.RegisterAgent(
+                id, "nonce-" + i, "127.0.0.1", 9000, 4, SalvageWait.NONE, "", "");
         answers.add(replica.propose(term, List.of(event)));
       }
       for (CompletableFuture<List<Outcome>> answer : answers) {

@@ -34,7 +34,8 @@ final class AgentDeathsTest {
           0,
           "",
           false,
-          List.of());
+          List.of(),
+          "");
 
   private final Queue<Consumer<ProbeResult>> probes = new ArrayDeque<>();
   private final AgentLiveness liveness = new AgentLiveness(() -> 0);

@@ -9,6 +9,7 @@ import com.google.protobuf.Message;
 import io.cairn.admin.answer.LogLine;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.Scenario;
 import io.cairn.coordinator.leader.agents.AgentLiveness;
@@ -68,7 +69,8 @@ final class HeartbeatEntriesTest {
 
   @Test
   void aLineOfNoJobCostsNeitherTheSessionNorTheRestOfItsHeartbeat() {
-    var answer = progress.plans().ask("jar", List.of(), "Shop", Map.of()).orElseThrow();
+    var answer =
+        progress.plans().ask(Pools.DEFAULT, "jar", List.of(), "Shop", Map.of()).orElseThrow();
 
     assertAnswered(
         AgentHeartbeat.newBuilder()

@@ -3,6 +3,7 @@ package io.cairn.coordinator.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.member.MemberState;
@@ -225,7 +226,9 @@ final class LeaderSessionsTest {
               AgentState agent = applied.after().agent(id);
               if (agent != null && lost.compareAndSet(false, true)) {
                 leader.replicated.applyAsOther(
-                    List.of(new Event.AgentLost(id, agent.incarnation(), SalvageWait.NONE, false)));
+                    List.of(
+                        new AgentEvent.AgentLost(
+                            id, agent.incarnation(), SalvageWait.NONE, false)));
               }
             });
     try (ScriptedAgent three = new ScriptedAgent("a3", "n3")) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.StateMachine;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
@@ -30,8 +31,8 @@ class ProbeMessagesTest {
       List<Event> events = new ArrayList<>(List.of(new Event.Bootstrap("c")));
       for (int i = 0; i < size; i++) {
         events.add(
-            new Event.RegisterAgent(
-                new AgentId("a" + i), "n", "a" + i, 1, 1, SalvageWait.NONE, ""));
+            new AgentEvent.RegisterAgent(
+                new AgentId("a" + i), "n", "a" + i, 1, 1, SalvageWait.NONE, "", ""));
       }
       ClusterState state = StateMachine.apply(ClusterState.empty(), new Batch(0, 0, events)).next();
       Map<String, Integer> probed = new HashMap<>();
@@ -55,7 +56,7 @@ class ProbeMessagesTest {
     assertTrue(ProbeMessages.isSpared(sick, cluster.state));
     assertFalse(ProbeMessages.isSpared(other, cluster.state));
 
-    cluster.apply(new Event.AgentLost(other, new Incarnation(2), SalvageWait.NONE, false));
+    cluster.apply(new AgentEvent.AgentLost(other, new Incarnation(2), SalvageWait.NONE, false));
     assertFalse(ProbeMessages.isSpared(sick, cluster.state));
   }
 }

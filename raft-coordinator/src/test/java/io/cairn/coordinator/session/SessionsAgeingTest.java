@@ -3,6 +3,7 @@ package io.cairn.coordinator.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.coordinator.checkpoint.Samples;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.Placement;
@@ -83,8 +84,8 @@ final class SessionsAgeingTest {
     for (int number = 1; number <= 3; number++) {
       Agent agent = new Agent("a" + number);
       assertEquals(2, entries().get("AgentLiveness.heartbeats"));
-      apply(new Event.AgentLost(agent.id, agent.incarnation(), SalvageWait.NONE, false));
-      apply(new Event.AgentRemoved("remove-" + number, agent.id, "ada"));
+      apply(new AgentEvent.AgentLost(agent.id, agent.incarnation(), SalvageWait.NONE, false));
+      apply(new AgentEvent.AgentRemoved("remove-" + number, agent.id, "ada"));
     }
     assertEquals(before, entries());
   }

@@ -9,6 +9,7 @@ import io.cairn.coordinator.alarm.Ages;
 import io.cairn.coordinator.alarm.StateAlarms;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.StateMachine;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
@@ -28,8 +29,8 @@ import org.junit.jupiter.api.Test;
 class StoppingAgentsTest {
   private static final AgentId A1 = new AgentId("a1");
   private static final Incarnation FIRST = new Incarnation(1);
-  private static final Event STOPS = new Event.AgentStopping(A1, FIRST);
-  private static final Event LEAVES = new Event.AgentLost(A1, FIRST, SalvageWait.NONE, true);
+  private static final Event STOPS = new AgentEvent.AgentStopping(A1, FIRST);
+  private static final Event LEAVES = new AgentEvent.AgentLost(A1, FIRST, SalvageWait.NONE, true);
 
   private ClusterState state = ClusterState.empty();
 
@@ -80,7 +81,7 @@ class StoppingAgentsTest {
   @Test
   void aDrainThatAPersonAskedForOutlivesTheProcess() {
     runAJobOnA1(FormatLevel.NEWEST);
-    apply(STOPS, new Event.AgentDraining("drain", A1, true, "ada", 1));
+    apply(STOPS, new AgentEvent.AgentDraining("drain", A1, true, "ada", 1));
     move();
 
     apply(LEAVES, Samples.register("a1", "next", 1));

@@ -399,6 +399,7 @@ public final class Agent implements AutoCloseable {
         .setDataPort(dataPlane.port())
         .setSlots(config.slots())
         .setZone(config.zone())
+        .setPool(config.pool())
         .build();
   }
 

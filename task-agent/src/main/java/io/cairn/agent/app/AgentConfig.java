@@ -29,6 +29,7 @@ import java.util.regex.Pattern;
  *     {@code host:port}
  * @param slots how many operator chains may run on this agent
  * @param zone the name of the agent's failure domain, or empty if that is its host
+ * @param pool the pool whose jobs the agent runs, or empty for the default pool
  * @param uploadBytesPerSecond the limit for all uploads together, or 0 for no limit
  * @param copyBytesPerSecond the limit for copying other agents' snapshots, or 0 for no limit
  * @param stateMemory the memory for the keyed state of all tasks together
@@ -49,6 +50,7 @@ public record AgentConfig(
     List<String> coordinators,
     int slots,
     String zone,
+    String pool,
     URI blobStore,
     long uploadBytesPerSecond,
     long copyBytesPerSecond,
@@ -66,6 +68,8 @@ public record AgentConfig(
 
   /** The names of zones are those that Kubernetes allows as the value of a label. */
   private static final Pattern ZONE = Pattern.compile("([A-Za-z0-9][A-Za-z0-9._-]{0,62})?");
+
+  private static final Pattern POOL = Pattern.compile("([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)?");
 
   private static final int DEFAULT_SLOTS = 8;
   private static final int MAX_SLOTS = 1_024;
@@ -125,6 +129,7 @@ public record AgentConfig(
             coordinators,
             top.integer("slots", 1, MAX_SLOTS, DEFAULT_SLOTS),
             zone(top),
+            pool(top),
             blobStore(top),
             top.number("uploadBytesPerSecond", 0, Long.MAX_VALUE, 0),
             top.number("copyBytesPerSecond", 0, Long.MAX_VALUE, 0),
@@ -209,6 +214,15 @@ public record AgentConfig(
           "'" + id + "' should be 1 to 32 characters from a-z 0-9 -," + " not beginning with -");
     }
     return id;
+  }
+
+  private static String pool(ConfigSection top) {
+    String pool = top.text("pool", "");
+    if (!POOL.matcher(pool).matches()) {
+      throw top.invalid(
+          "pool", "'" + pool + "' should be up to 63 lower-case letters, digits and inner dashes");
+    }
+    return pool;
   }
 
   private static String zone(ConfigSection top) {

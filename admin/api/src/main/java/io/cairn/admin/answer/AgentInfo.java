@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param exclusions why the cluster keeps tasks away from the agent; empty if it does not
  * @param release the release that the agent has told the leader; only in {@code GET /agents}, and
  *     absent before 0.6.0
+ * @param pool the agent's pool; absent for the default pool
  */
 public record AgentInfo(
     String id,
@@ -35,7 +36,8 @@ public record AgentInfo(
     @JsonInclude(NON_DEFAULT) long since,
     @JsonInclude(NON_NULL) @Nullable Drain drain,
     List<Exclusion> exclusions,
-    @JsonInclude(NON_EMPTY) String release) {
+    @JsonInclude(NON_EMPTY) String release,
+    @JsonInclude(NON_EMPTY) String pool) {
 
   /**
    * The cluster's decision that the agent is sick.

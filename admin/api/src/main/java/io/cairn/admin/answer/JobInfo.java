@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A job as the HTTP API shows it. An <em>attempt</em> is one run of the job, and each restart
  * begins a new attempt. The job's <em>placement</em> says which agent runs each task.
  *
+ * @param pool the job's pool; absent for the default pool
  * @param since when the field {@code state} last changed, in milliseconds since 1970; absent if
  *     unknown
  * @param attempt the number of the newest attempt, or 0 before the first
@@ -57,6 +58,7 @@ import org.jspecify.annotations.Nullable;
 public record JobInfo(
     long id,
     String name,
+    @JsonInclude(NON_EMPTY) String pool,
     String state,
     @JsonInclude(NON_NULL) @Nullable Long since,
     long attempt,

@@ -5,6 +5,7 @@ import io.cairn.admin.answer.AgentInfo;
 import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import io.cairn.process.ExitCode;
 import io.cairn.process.HostPort;
 import java.util.List;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code cairn agent list}, which prints a table of the cluster's agents. */
 @Command(
     name = "list",
-    description = "List the agents with their state, slots and zone, and who drained them.",
+    description = "List the agents with their state, slots, zone and pool, and who drained them.",
     footer = {"", "Example:  cairn agent list -o json"},
     mixinStandardHelpOptions = true)
 public final class AgentListCommand implements Callable<Integer> {
@@ -46,7 +47,8 @@ public final class AgentListCommand implements Callable<Integer> {
             "SLOTS USED",
             "DRAINED BY",
             zones ? "ZONE" : "+ZONE",
-            "+RELEASE");
+            "+RELEASE",
+            agents.stream().allMatch(agent -> agent.pool().isEmpty()) ? "+POOL" : "POOL");
     agents.forEach(agent -> table.row(row(agent, look)));
     return table.lines(look);
   }
@@ -61,7 +63,8 @@ public final class AgentListCommand implements Callable<Integer> {
       agent.usedSlots() + "/" + agent.slots(),
       agent.drain() == null ? "" : agent.drain().who(),
       agent.zone(),
-      agent.release()
+      agent.release(),
+      Pools.checked(agent.pool())
     };
   }
 }

@@ -17,6 +17,7 @@ import io.cairn.cli.wanted.JobChange.Action;
 import io.cairn.cli.wanted.JobPlanning;
 import io.cairn.cli.wanted.WantedJob;
 import io.cairn.cli.wanted.WantedParallelism;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import io.cairn.process.ExitCode;
 import java.io.IOException;
 import java.time.Duration;
@@ -156,6 +157,9 @@ final class JobApplication {
       if (options.dryRun() || change.action() == Action.NONE) {
         return;
       }
+      if (old != null && !old.hasEnded()) {
+        move(old.job(), change);
+      }
       if (old == null || change.action() == Action.SUBMIT) {
         steps.submit(request, result);
       } else if (change.action() == Action.UPGRADE) {
@@ -165,6 +169,19 @@ final class JobApplication {
       }
     } finally {
       admin.show(spec, result, ignored -> List.of());
+    }
+  }
+
+  /** Moves the job to the wanted pool. A further change has to wait until the job is there. */
+  private void move(JobInfo job, JobChange change) throws InterruptedException {
+    String pool = Pools.checked(change.version().pool());
+    if (!pool.equals(Pools.checked(job.pool()))) {
+      client.job(job.id()).moveToPool(pool);
+      if (options.waits() || change.action() != Action.MOVE) {
+        JobInfo moved =
+            new MoveWait(client, options.timeoutSeconds(), watch.progress()).await(job.id());
+        steps.say(List.of(MoveWait.outcome(moved)));
+      }
     }
   }
 

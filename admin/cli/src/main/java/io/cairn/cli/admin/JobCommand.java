@@ -8,6 +8,7 @@ import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.client.Confirmation;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import io.cairn.process.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,7 @@ import picocli.CommandLine.Spec;
       JobProfileCommand.class,
       JobUsageCommand.class,
       JobRescaleCommand.class,
+      JobMoveCommand.class,
       JobSetCommand.class,
       JobBadRecordsCommand.class,
       JobVerbs.Restart.class,
@@ -162,7 +164,8 @@ public final class JobCommand implements Runnable {
             "+COMPLETED",
             "+RESTARTS",
             "+CHECKPOINTING",
-            "+SINCE");
+            "+SINCE",
+            jobs.stream().allMatch(job -> job.pool().isEmpty()) ? "+POOL" : "POOL");
     List<String> reasons = new ArrayList<>();
     for (JobInfo job : jobs) {
       table.row(
@@ -176,7 +179,8 @@ public final class JobCommand implements Runnable {
           job.counts().completed(),
           job.restarts(),
           job.checkpointing(),
-          job.since() != null ? look.since(job.since()) : "");
+          job.since() != null ? look.since(job.since()) : "",
+          Pools.checked(job.pool()));
       String reason = job.reason();
       if (!reason.isEmpty()) {
         reasons.add("job-" + job.id() + ": " + reason);

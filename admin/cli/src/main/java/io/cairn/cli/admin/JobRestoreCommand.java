@@ -3,6 +3,7 @@ package io.cairn.cli.admin;
 import io.cairn.admin.answer.Accepted;
 import io.cairn.cli.TypedPlace;
 import io.cairn.cli.client.AdminOptions;
+import io.cairn.cli.client.PoolName;
 import io.cairn.process.ExitCode;
 import java.net.URI;
 import java.util.List;
@@ -65,6 +66,13 @@ final class JobRestoreCommand implements Callable<Integer> {
   private String name = "";
 
   @Option(
+      names = "--pool",
+      paramLabel = "POOL",
+      converter = PoolName.class,
+      description = "The pool of agents that runs the job (default: its old pool).")
+  private String pool = "";
+
+  @Option(
       names = "--older",
       description =
           "Restore the checkpoint although a newer one exists, or although it does not match"
@@ -81,12 +89,7 @@ final class JobRestoreCommand implements Callable<Integer> {
     // A local path is sent as a file URI. All coordinators and agents must see the same files at
     // that path.
     URI from = TypedPlace.uri(directory);
-    Accepted.Job answer =
-        admin.ask(
-            client ->
-                job.isEmpty()
-                    ? client.restore(from, name, older)
-                    : client.restoreByName(from, job, name, older));
+    Accepted.Job answer = admin.ask(client -> client.restoreInPool(from, job, name, older, pool));
     AdminOptions.warn(spec, answer.warnings());
     String id = "job-" + answer.jobId();
     admin.show(spec, answer, a -> List.of(id + " restored from " + directory));

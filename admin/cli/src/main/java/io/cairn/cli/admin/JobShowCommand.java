@@ -81,7 +81,11 @@ final class JobShowCommand implements Callable<Integer> {
   private static List<String> lines(JobInfo job, Optional<ProgressInfo> progress, Look look) {
     List<String> lines = new ArrayList<>(List.of(summary(job)));
     if (job.since() != null) {
-      lines.add(job.state() + " since " + look.since(job.since()));
+      lines.add(
+          job.state()
+              + " since "
+              + look.since(job.since())
+              + (job.pool().isEmpty() ? "" : ", in the pool " + job.pool()));
     }
     lines.addAll(FailureLines.loop(job, look));
     lines.addAll(reason(job, look));

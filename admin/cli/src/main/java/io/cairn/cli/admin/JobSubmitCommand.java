@@ -3,6 +3,7 @@ package io.cairn.cli.admin;
 import io.cairn.admin.Restore;
 import io.cairn.cli.CliException;
 import io.cairn.cli.client.AdminOptions;
+import io.cairn.cli.client.PoolName;
 import io.cairn.cli.wanted.DroppedComponents;
 import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.cli.wanted.LibraryJars;
@@ -105,6 +106,13 @@ final class JobSubmitCommand implements Callable<Integer> {
   private @Nullable Long intervalMillis;
 
   @Option(
+      names = "--pool",
+      paramLabel = "POOL",
+      converter = PoolName.class,
+      description = "The pool of agents that runs the job (default: the default pool).")
+  private String pool = "";
+
+  @Option(
       names = "--standby-copies",
       paramLabel = "N",
       description =
@@ -169,7 +177,7 @@ final class JobSubmitCommand implements Callable<Integer> {
             entryClass,
             name != null ? name : JobSubmission.nameOf(entryClass),
             all,
-            policy(),
+            policy().inPool(pool),
             restore());
     return new JobLaunch(admin, spec).run(submission.withLibraries(libraryJars()), !noWait);
   }

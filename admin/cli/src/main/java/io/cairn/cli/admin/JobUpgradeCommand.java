@@ -114,7 +114,8 @@ final class JobUpgradeCommand implements Callable<Integer> {
           all,
           arguments.containsKey(WantedJob.PARALLELISM),
           new TreeMap<>(),
-          new TreeMap<>());
+          new TreeMap<>(),
+          "");
     } catch (IOException e) {
       throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     }
@@ -137,7 +138,8 @@ final class JobUpgradeCommand implements Callable<Integer> {
             own,
             !own.isEmpty(),
             new TreeMap<>(),
-            new TreeMap<>());
+            new TreeMap<>(),
+            "");
     Path program = TypedJars.chosen(jars);
     return FlinkSource.of(
             old, program, LibraryJars.expand(libraries), flinkHome == null ? "" : flinkHome)

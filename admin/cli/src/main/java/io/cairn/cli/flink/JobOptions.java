@@ -3,6 +3,7 @@ package io.cairn.cli.flink;
 import io.cairn.admin.Restore;
 import io.cairn.cli.CliException;
 import io.cairn.cli.client.AdminOptions;
+import io.cairn.cli.client.PoolName;
 import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.process.ExitCode;
 import java.util.ArrayList;
@@ -75,6 +76,13 @@ final class JobOptions {
   private @Nullable String name;
 
   @Option(
+      names = "--pool",
+      paramLabel = "POOL",
+      converter = PoolName.class,
+      description = "The pool of agents that runs the job (default: the default pool).")
+  private String pool = "";
+
+  @Option(
       names = "--standby-copies",
       paramLabel = "N",
       description = "With 1, another agent keeps a copy of each task's state. With 0, none does.")
@@ -104,9 +112,10 @@ final class JobOptions {
 
   /** Returns the settings of the job that the command line names. */
   JobSubmission.Policy policy() {
-    return standbyCopies == null
-        ? JobSubmission.Policy.DEFAULTS
-        : JobSubmission.Policy.DEFAULTS.withStandbyCopies(standbyCopies);
+    JobSubmission.Policy policy =
+        JobSubmission.Policy.DEFAULTS.inPool(
+            pool.isEmpty() ? flink.settings().getOrDefault("cairn.pool", "") : pool);
+    return standbyCopies == null ? policy : policy.withStandbyCopies(standbyCopies);
   }
 
   /**
@@ -127,6 +136,11 @@ final class JobOptions {
     }
     if ((older && fresh) || (savepoint != null && (older || fresh))) {
       throw new CliException(ExitCode.USAGE, "give only one of -s, --older and --fresh");
+    }
+    try {
+      var unusedPolicy = policy();
+    } catch (IllegalArgumentException e) {
+      throw new CliException(ExitCode.USAGE, "cairn.pool: " + e.getMessage(), e);
     }
     var unused = admin.client();
   }

@@ -7,12 +7,14 @@ import io.cairn.admin.answer.MemberHealth;
 import io.cairn.cli.terminal.Words;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Judges whether some processes may stop together. They may if a healthy majority of the
- * coordinators remains, and if all their tasks can move to other agents. This class has no side
- * effects.
+ * coordinators remains, and if all their tasks can move to other agents of their pools. This class
+ * has no side effects.
  */
 final class RestartCheck {
   /** The verdicts of replicas that keep up. Replicas of different releases are not compared. */
@@ -31,13 +33,17 @@ final class RestartCheck {
     if (health.members().stream().anyMatch(member -> ids.contains(member.id()))) {
       coordinators(health);
     }
-    int moving =
-        agents.stream()
-            .filter(agent -> ids.contains(agent.id()))
-            .mapToInt(AgentInfo::usedSlots)
-            .sum();
-    if (moving > 0) {
-      slots(moving, agents, jobs);
+    Map<String, Integer> moving = new TreeMap<>();
+    agents.stream()
+        .filter(agent -> ids.contains(agent.id()) && agent.usedSlots() > 0)
+        .forEach(agent -> moving.merge(agent.pool(), agent.usedSlots(), Integer::sum));
+    if (!moving.isEmpty()) {
+      moving.forEach(
+          (pool, count) ->
+              slots(
+                  count,
+                  agents.stream().filter(agent -> agent.pool().equals(pool)).toList(),
+                  jobs.stream().filter(job -> job.info().pool().equals(pool)).toList()));
       if (health.alarms().stream()
           .anyMatch(alarm -> alarm.critical() && alarm.kind().equals("store"))) {
         obstacles.add("The blob store fails, so no task can move. See 'cairn status'.");

@@ -28,7 +28,9 @@ import picocli.CommandLine.Spec;
       "Restart all processes one by one, and wait for a healthy cluster after each.",
       "",
       "Jobs keep running. Each agent is drained, and is restarted once all standbys are in step."
-          + " The leader is restarted last, after it has transferred leadership.",
+          + " The leader is restarted last, after it has transferred leadership. Jobs move"
+          + " to the agents that are done, and each pool is evened out in the end. Agents that are"
+          + " lost or drained are skipped, and named.",
       "",
       "SHELL must restart one process, and return when the old process has ended. It gets"
           + " KIND (coordinator or agent), ID and HOST as environment variables. To upgrade the"
@@ -58,6 +60,13 @@ public final class RestartCommand implements Callable<Integer> {
               + " drain may make no progress (default ${DEFAULT-VALUE}).")
   private int seconds;
 
+  @Option(
+      names = "--in-place",
+      description =
+          "Restart an agent even if its tasks fit nowhere else. Its jobs then pause. The only"
+              + " agent of a pool is always restarted in this way.")
+  private boolean inPlace;
+
   @Override
   public Integer call() throws InterruptedException {
     PrintWriter err = spec.commandLine().getErr();
@@ -68,17 +77,21 @@ public final class RestartCommand implements Callable<Integer> {
         };
     ObjectNode answer = JsonNodeFactory.instance.objectNode();
     ArrayNode restarted = answer.putArray("restarted");
-    new RollingRestart(
-            admin,
-            seconds,
-            this::run,
-            id -> {
-              restarted.add(id);
-              notes.accept(id + " is restarted, and the cluster is healthy");
-            },
-            notes)
-        .run();
-    admin.show(spec, answer, all -> List.of(restarted.size() + " processes are restarted"));
+    List<String> skipped =
+        new RollingRestart(
+                admin,
+                seconds,
+                inPlace,
+                this::run,
+                id -> {
+                  restarted.add(id);
+                  notes.accept(id + " is restarted, and the cluster is healthy");
+                },
+                notes)
+            .run();
+    skipped.forEach(answer.putArray("skipped")::add);
+    String rest = skipped.isEmpty() ? "" : "; skipped: " + String.join(", ", skipped);
+    admin.show(spec, answer, all -> List.of(restarted.size() + " processes are restarted" + rest));
     return ExitCode.OK;
   }
 

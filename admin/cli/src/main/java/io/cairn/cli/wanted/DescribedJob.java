@@ -69,7 +69,8 @@ public record DescribedJob(JobSpec spec, JobClassPath classPath, Map<String, Pat
             LibraryJars.sha256(jar),
             wanted.entryClass(),
             wanted.arguments(),
-            LibraryJars.read(libraries).refs());
+            LibraryJars.read(libraries).refs(),
+            wanted.pool());
     GraphInfo graph =
         new WantedParallelism(wanted.operators(), OptionalInt.empty(), Map.of())
             .applyTo(job.graph());

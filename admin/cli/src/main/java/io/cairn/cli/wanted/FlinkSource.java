@@ -70,6 +70,10 @@ public record FlinkSource(
       throw flink.invalid("arguments", "a SQL file takes no arguments");
     }
     Map<String, String> settings = new TreeMap<>(flink.textMap("settings"));
+    if (settings.containsKey("cairn.pool")) {
+      throw flink.invalid(
+          "settings", "name the pool with the top-level key 'pool' instead of cairn.pool");
+    }
     if (flink.bool("allowNonRestoredState", false)) {
       settings.put(DROPS_STATE, "true");
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.answer.GraphInfo;
 import io.cairn.coordinator.checkpoint.setting.Setting;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -29,10 +30,14 @@ public record JobChange(
     List<JobDifference> differences,
     SortedMap<String, Integer> kept) {
 
-  /** The actions. An upgrade includes a rescale, and both include changes of settings. */
+  /**
+   * The actions. An upgrade includes a rescale, and both include a move to another pool and changes
+   * of settings.
+   */
   public enum Action {
     NONE,
     SETTINGS,
+    MOVE,
     RESCALE,
     UPGRADE,
     SUBMIT;
@@ -74,6 +79,12 @@ public record JobChange(
         });
     SortedMap<String, Integer> kept = new TreeMap<>(rescaled);
     kept.entrySet().retainAll(after.entrySet());
+    JobDifference pool =
+        new JobDifference(
+            "pool", "", Pools.checked(old.version().pool()), Pools.checked(version.pool()));
+    if (!pool.isEmpty()) {
+      differences.add(pool);
+    }
     Action action;
     if (old.hasEnded()) {
       action = old.inputEnded() && !newCode ? Action.NONE : Action.SUBMIT;
@@ -81,6 +92,8 @@ public record JobChange(
       action = Action.UPGRADE;
     } else if (!before.equals(after)) {
       action = Action.RESCALE;
+    } else if (!pool.isEmpty()) {
+      action = Action.MOVE;
     } else {
       action = settings.isEmpty() ? Action.NONE : Action.SETTINGS;
     }
@@ -89,14 +102,18 @@ public record JobChange(
     }
     if (action == Action.SUBMIT) {
       settings.putAll(wantedSettings);
-      for (Map.Entry<String, Long> setting : old.settings().entrySet()) {
-        // A job that was taken off a list does not return to it by being submitted again.
-        if (!setting.getKey().equals(Setting.JOB_LIST.shown())) {
-          settings.putIfAbsent(setting.getKey(), setting.getValue());
-        }
-      }
+      inherit(old, settings);
     }
     return new JobChange(action, version, graph, settings, differences, kept);
+  }
+
+  private static void inherit(DeployedJob old, Map<String, Long> settings) {
+    for (Map.Entry<String, Long> setting : old.settings().entrySet()) {
+      // A job that was taken off a list does not return to it by being submitted again.
+      if (!setting.getKey().equals(Setting.JOB_LIST.shown())) {
+        settings.putIfAbsent(setting.getKey(), setting.getValue());
+      }
+    }
   }
 
   /** Returns the submission of a job whose name the cluster does not know. */

@@ -3,6 +3,7 @@ package io.cairn.cli.wanted;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
 import io.cairn.admin.answer.GraphInfo;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -42,7 +43,7 @@ public final class JobPlanning {
   public JobChange change(boolean dropsState) throws IOException, InterruptedException {
     JobVersion version = upload();
     Map<String, Integer> rescaled =
-        wanted.namesParallelism() ? new HashMap<>() : graphs.rescaled(old);
+        wanted.namesParallelism() ? new HashMap<>() : graphs.rescaled(old, version.pool());
     rescaled.keySet().removeAll(wanted.operators().keySet());
     GraphInfo graph =
         new WantedParallelism(wanted.operators(), unreadParallelism(version), rescaled)
@@ -70,7 +71,8 @@ public final class JobPlanning {
             old != null && wanted.libraries().isEmpty()
                 ? old.version().libraries()
                 : libraries.refs(),
-            wanted.argumentsAfter(old == null ? Map.of() : old.version().arguments()));
+            wanted.argumentsAfter(old == null ? Map.of() : old.version().arguments()),
+            pool());
     // The files of a job that has ended may have been deleted.
     if (old == null || old.hasEnded() || !version.since(old.version()).isEmpty()) {
       Deployments.upload(client, jar, version.jarSha256(), libraries);
@@ -95,5 +97,14 @@ public final class JobPlanning {
       }
       return OptionalInt.empty(); // Code that refuses the other value has read it.
     }
+  }
+
+  /** The default pool is named only to leave another one, because older releases know no pools. */
+  private String pool() {
+    String present = old == null ? "" : old.version().pool();
+    if (wanted.pool().isEmpty()) {
+      return present;
+    }
+    return present.isEmpty() ? Pools.stored(wanted.pool()) : wanted.pool();
   }
 }

@@ -14,6 +14,7 @@ import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
 import io.cairn.api.JobDefinitionException;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import io.cairn.process.security.SecretArguments;
 import java.io.IOException;
 import java.io.InputStream;
@@ -80,14 +81,21 @@ public record JobSubmission(
   /**
    * The settings that a submission names. The cluster has a default for every other setting, and
    * checks the names and the values.
+   *
+   * @param pool the job's pool, or empty for the default pool
    */
-  public record Policy(Map<String, Long> settings) {
+  public record Policy(Map<String, Long> settings, String pool) {
     /** Names no setting. */
     public static final Policy DEFAULTS = new Policy(Map.of());
 
     /** Copies the map. */
     public Policy {
       settings = Map.copyOf(settings);
+    }
+
+    /** Names these settings, and no pool. */
+    public Policy(Map<String, Long> settings) {
+      this(settings, "");
     }
 
     /** Names the four settings that decide how soon a job checkpoints and restarts. */
@@ -118,7 +126,12 @@ public record JobSubmission(
     public Policy with(String setting, long value) {
       Map<String, Long> more = new HashMap<>(settings);
       more.put(setting, value);
-      return new Policy(more);
+      return new Policy(more, pool);
+    }
+
+    /** Returns a copy for a pool. */
+    public Policy inPool(String name) {
+      return new Policy(settings, Pools.stored(name));
     }
   }
 
@@ -140,7 +153,8 @@ public record JobSubmission(
       needed.uploadMissing(client);
     }
     JobCode code =
-        new JobCode(client.uploadJar(jar).sha256(), entryClass, arguments, needed.refs());
+        new JobCode(
+            client.uploadJar(jar).sha256(), entryClass, arguments, needed.refs(), policy.pool());
 
     return post(client, new JobRequest(name, code, graph, policy.settings(), restore), needed);
   }

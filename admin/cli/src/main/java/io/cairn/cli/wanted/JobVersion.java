@@ -11,30 +11,38 @@ import java.util.TreeSet;
 
 /**
  * One version of a job: its code and its arguments. A job gets another version only by an upgrade.
+ *
+ * @param pool where the code is loaded, as in {@link JobCode}; a change of it is no upgrade
  */
 public record JobVersion(
     String jarSha256,
     String entryClass,
     List<LibraryRef> libraries,
-    SortedMap<String, String> arguments) {
+    SortedMap<String, String> arguments,
+    String pool) {
   /** A hash is shown with this many digits. */
   private static final int SHOWN_DIGITS = 12;
 
   /** Returns the version that a job runs. */
   public static JobVersion of(DefinitionInfo job) {
-    return new JobVersion(job.jarSha256(), job.entryClass(), job.libraries(), job.arguments());
+    return new JobVersion(
+        job.jarSha256(), job.entryClass(), job.libraries(), job.arguments(), job.pool());
   }
 
   /** Returns a copy in which one argument has this value. */
   JobVersion with(String argument, String value) {
     SortedMap<String, String> changed = new TreeMap<>(arguments);
     changed.put(argument, value);
-    return new JobVersion(jarSha256, entryClass, libraries, changed);
+    return new JobVersion(jarSha256, entryClass, libraries, changed, pool);
+  }
+
+  JobVersion inPool(String other) {
+    return new JobVersion(jarSha256, entryClass, libraries, arguments, other);
   }
 
   /** Returns this version as a part of a request. */
   public JobCode code() {
-    return new JobCode(jarSha256, entryClass, arguments, libraries);
+    return new JobCode(jarSha256, entryClass, arguments, libraries, pool);
   }
 
   private List<String> libraryHashes() {

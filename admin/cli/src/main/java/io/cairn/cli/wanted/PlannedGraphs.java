@@ -30,11 +30,17 @@ public final class PlannedGraphs {
 
   /** Returns the operators that run with another parallelism than the old version defines. */
   public Map<String, Integer> rescaled(@Nullable DeployedJob old) throws InterruptedException {
+    return rescaled(old, old == null ? "" : old.version().pool());
+  }
+
+  /** Plans the old version in the given pool, because the one that a job leaves may be gone. */
+  Map<String, Integer> rescaled(@Nullable DeployedJob old, String pool)
+      throws InterruptedException {
     if (old == null) {
       return new HashMap<>();
     }
     try {
-      return WantedParallelism.rescaled(old.job().parallelism(), of(old.version()));
+      return WantedParallelism.rescaled(old.job().parallelism(), of(old.version().inPool(pool)));
     } catch (AdminException e) {
       if (!e.isRefusal()) {
         throw e;

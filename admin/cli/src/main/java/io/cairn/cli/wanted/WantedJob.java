@@ -2,6 +2,7 @@ package io.cairn.cli.wanted;
 
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.setting.Setting;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import io.cairn.process.config.ConfigSection;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param namesParallelism whether the user has named the parallelism of the whole job
  * @param operators the parallelism of the operators for which the user has named one
  * @param settings the settings that the user has named
+ * @param pool the pool that the user has named, or empty if the job stays in its pool
  */
 public record WantedJob(
     String name,
@@ -32,7 +34,8 @@ public record WantedJob(
     SortedMap<String, String> arguments,
     boolean namesParallelism,
     SortedMap<String, Integer> operators,
-    SortedMap<String, Long> settings) {
+    SortedMap<String, Long> settings,
+    String pool) {
 
   /** The argument through which a job learns the parallelism that a user has named. */
   public static final String PARALLELISM = "parallelism";
@@ -79,12 +82,13 @@ public record WantedJob(
         arguments,
         arguments.containsKey(PARALLELISM),
         operators,
-        settings);
+        settings,
+        pool(top));
   }
 
   WantedJob withJar(Path file) {
     return new WantedJob(
-        name, file, entryClass, libraries, arguments, namesParallelism, operators, settings);
+        name, file, entryClass, libraries, arguments, namesParallelism, operators, settings, pool);
   }
 
   /** Returns the job with other code. Its own settings override the given ones. */
@@ -95,7 +99,8 @@ public record WantedJob(
       Map<String, Long> defaults) {
     SortedMap<String, Long> merged = new TreeMap<>(defaults);
     merged.putAll(settings);
-    return new WantedJob(name, file, entryClass, jars, all, namesParallelism, operators, merged);
+    return new WantedJob(
+        name, file, entryClass, jars, all, namesParallelism, operators, merged, pool);
   }
 
   /** Returns the same job as a member of a list; see {@link JobList}. */
@@ -103,7 +108,16 @@ public record WantedJob(
     SortedMap<String, Long> all = new TreeMap<>(settings);
     all.put(Setting.JOB_LIST.shown(), (long) list);
     return new WantedJob(
-        name, jar, entryClass, libraries, arguments, namesParallelism, operators, all);
+        name, jar, entryClass, libraries, arguments, namesParallelism, operators, all, pool);
+  }
+
+  private static String pool(ConfigSection top) {
+    String pool = top.text("pool", "");
+    try {
+      return pool.isEmpty() ? "" : Pools.checked(pool);
+    } catch (IllegalArgumentException e) {
+      throw top.invalid("pool", String.valueOf(e.getMessage()));
+    }
   }
 
   private static List<Path> libraries(ConfigSection top, Path file) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class JobChangeTest {
 
   private static final JobVersion OLD =
-      new JobVersion("aa", "x.Job", List.of(), new TreeMap<>(Map.of("limit", "5")));
+      new JobVersion("aa", "x.Job", List.of(), new TreeMap<>(Map.of("limit", "5")), "");
 
   /** The source is fixed, and a forward edge connects the other two operators. */
   private static GraphInfo graph(int daily) {

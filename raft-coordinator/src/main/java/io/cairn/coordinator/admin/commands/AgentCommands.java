@@ -1,6 +1,6 @@
 package io.cairn.coordinator.admin.commands;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.http.Body;
@@ -20,7 +20,7 @@ public final class AgentCommands {
     Body body = command.body().empty();
     long now = System.currentTimeMillis();
     return command.propose(
-        new Event.AgentDraining(body.requestId(), agent(command), draining, body.who(), now));
+        new AgentEvent.AgentDraining(body.requestId(), agent(command), draining, body.who(), now));
   }
 
   /** Lifts the exclusions of an agent that the cluster has found sick. */
@@ -33,7 +33,8 @@ public final class AgentCommands {
   /** Removes a lost agent that is not expected to come back. */
   public static CompletableFuture<Reply> remove(Command command) {
     Body body = command.body().empty();
-    return command.propose(new Event.AgentRemoved(body.requestId(), agent(command), body.who()));
+    return command.propose(
+        new AgentEvent.AgentRemoved(body.requestId(), agent(command), body.who()));
   }
 
   private static AgentId agent(Command command) {

@@ -96,12 +96,14 @@ public final class CheckCommands {
                     UpgradeRequest.DEFAULT_TIMEOUT_MILLIS,
                     "check"));
     Event upgrade = new Event.UpgradeJob(requestId, running.id(), request);
+    // A version for another pool is checked there, as if the job had moved already.
+    String pool = wanted.pool().isEmpty() ? running.pool() : wanted.pool();
     return FormatGate.open(replica, upgrade)
         .thenCompose(
             level ->
                 ask(
-                    apply(replica.state(), upgrade),
-                    spec,
+                    apply(inPool(replica.state(), running.id(), pool), upgrade),
+                    spec.withPool(pool),
                     false,
                     () ->
                         JobCheck.of(
@@ -129,7 +131,7 @@ public final class CheckCommands {
           JobSpec spec = old == null ? back.spec() : old.spec();
           return ask(
               step,
-              spec,
+              spec.withPool(job.pool()),
               true,
               () -> JobCheck.of(step.next(), back.id(), spec.graph(), lacking, false));
         });
@@ -161,6 +163,11 @@ public final class CheckCommands {
         .thenApply(answer -> reply(answer, warnings, false));
   }
 
+  private static ClusterState inPool(ClusterState state, JobId id, String pool) {
+    JobState job = state.job(id);
+    return job == null ? state : state.with(job.withSchedule(job.schedule().withPool(pool)));
+  }
+
   private static Step apply(ClusterState state, Event event) {
     return StateMachine.apply(state, new Batch(0, state.wallMillis(), List.of(event)));
   }
@@ -175,7 +182,7 @@ public final class CheckCommands {
 
   private CompletableFuture<JobPlans.Answer> askAgent(
       JobSpec spec, Supplier<JobCheck> check, int tries) {
-    return PlanCommands.await(plans.check(spec, check), PATIENCE)
+    return PlanCommands.await(plans.check(spec, check), spec.policy().pool(), PATIENCE)
         .thenCompose(
             answer ->
                 answer.unreadableState().isEmpty() || tries == 1

@@ -92,6 +92,26 @@ public final class JobCommands {
             body.requestId(), command.job().id(), stop.mode(), stop.savepoint(), who));
   }
 
+  private record Move(
+      @OptionalField String pool, @OptionalField SortedMap<String, Integer> slots) {}
+
+  /** Moves a job to another pool, or to the given slots of its own pool. */
+  public static CompletableFuture<Reply> move(Command command) {
+    Body body = command.body();
+    Move to = body.as(Move.class);
+    JobState job = command.job();
+    if (to.pool().isEmpty() && to.slots().isEmpty()) {
+      throw Body.wrong("pool", "is required unless slots are given");
+    }
+    return command.propose(
+        new Event.MoveJob(
+            body.requestId(),
+            job.id(),
+            to.pool().isEmpty() ? job.pool() : to.pool(),
+            to.slots(),
+            body.who()));
+  }
+
   private record Rescale(
       @OptionalField int parallelism, @OptionalField SortedMap<String, Integer> operators) {}
 

@@ -104,8 +104,12 @@ public final class JobStarts {
                     command, event, refusal(command.replica().state(), wanted), wanted::warnings));
   }
 
-  /** Proposes a restore, whose field {@code mismatchAccepted} says what the user has accepted. */
-  CompletableFuture<Reply> restore(Command command, Event.RestoreJob wanted) {
+  /**
+   * Proposes a restore, whose field {@code mismatchAccepted} says what the user has accepted.
+   *
+   * @param pool the pool that the user has named, or empty if the job keeps its pool
+   */
+  CompletableFuture<Reply> restore(Command command, Event.RestoreJob wanted, String pool) {
     ClusterState state = command.replica().state();
     NameHistory history = NameHistory.of(state, wanted.spec().name());
     JobState last = history.last();
@@ -122,7 +126,10 @@ public final class JobStarts {
     return propose(
         command,
         new Event.RestoreJob(
-            wanted.requestId(), spec, wanted.from(), known && wanted.mismatchAccepted()),
+            wanted.requestId(),
+            pool.isEmpty() ? spec : spec.withPool(pool),
+            wanted.from(),
+            known && wanted.mismatchAccepted()),
         refused ? mismatch + "; to accept that, add --older" : null,
         (before, started) -> new StartWarnings(before, started).aboutOutput());
   }

@@ -3,6 +3,7 @@ package io.cairn.coordinator.admin.commands;
 import io.cairn.admin.answer.PlanInfo;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.Library;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import io.cairn.coordinator.cluster.LeaderRoute;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Body.OptionalField;
@@ -44,7 +45,8 @@ public final class PlanCommands {
       String jarSha256,
       @OptionalField String entryClass,
       @OptionalField Map<String, String> arguments,
-      @OptionalField List<LibraryCommands.Named> libraries) {}
+      @OptionalField List<LibraryCommands.Named> libraries,
+      @OptionalField String pool) {}
 
   public CompletableFuture<Reply> plan(Call call) {
     Question asked = Body.of(call).as(Question.class);
@@ -55,13 +57,14 @@ public final class PlanCommands {
   }
 
   private CompletableFuture<Reply> ask(Question asked, List<Library> stored) {
-    var answer = plans.ask(asked.jarSha256(), stored, asked.entryClass(), asked.arguments());
-    return await(answer, PATIENCE).thenApply(PlanCommands::reply);
+    String pool = JobCommands.checked(() -> Pools.checked(asked.pool()));
+    var answer = plans.ask(pool, asked.jarSha256(), stored, asked.entryClass(), asked.arguments());
+    return await(answer, pool, PATIENCE).thenApply(PlanCommands::reply);
   }
 
   /** Waits a limited time for an agent's answer. The question is absent if too many are open. */
   static CompletableFuture<JobPlans.Answer> await(
-      Optional<CompletableFuture<JobPlans.Answer>> question, Duration patience) {
+      Optional<CompletableFuture<JobPlans.Answer>> question, String pool, Duration patience) {
     return question
         .orElseThrow(
             () ->
@@ -74,7 +77,9 @@ public final class PlanCommands {
                   ? ProblemException.of(
                       503,
                       "timeout",
-                      "no agent has answered; is an agent of this release registered?")
+                      "no agent has answered; is an agent of this release registered in the pool "
+                          + pool
+                          + "?")
                   : new IllegalStateException("asking an agent for the plan failed", failure);
             });
   }

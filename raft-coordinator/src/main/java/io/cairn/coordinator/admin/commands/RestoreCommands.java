@@ -72,7 +72,11 @@ public final class RestoreCommands {
 
   /** The body of the request. */
   private record Wish(
-      String from, @OptionalField String job, @OptionalField String name, boolean older) {}
+      String from,
+      @OptionalField String job,
+      @OptionalField String name,
+      boolean older,
+      @OptionalField String pool) {}
 
   public CompletableFuture<Reply> restore(Call call, JobStarts starts) {
     Body body = Body.of(call);
@@ -86,7 +90,10 @@ public final class RestoreCommands {
         .thenCompose(
             event ->
                 route.onLeader(
-                    call, term -> starts.restore(new Command(call, body, term, replica), event)));
+                    call,
+                    term ->
+                        starts.restore(
+                            new Command(call, body, term, replica), event, wish.pool())));
   }
 
   private Event.RestoreJob prepare(String requestId, Wish wish, ForeignLocation place) {
@@ -102,6 +109,9 @@ public final class RestoreCommands {
       JobSpec stored = found.metadata().spec();
       if (found.metadata().kind().isSavepoint()) {
         stored = stored.withGraph(stored.graph().keepingState());
+      }
+      if (!wish.pool().isEmpty()) {
+        stored = stored.withPool(wish.pool());
       }
       JobSpec named = wish.name().isEmpty() ? stored : stored.withName(wish.name());
       fetchJar(foreign, place, named.jarSha256());

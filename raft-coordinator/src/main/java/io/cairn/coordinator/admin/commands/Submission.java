@@ -28,7 +28,8 @@ record Submission(
     @OptionalField SortedMap<String, String> arguments,
     @OptionalField @JsonSetter(contentNulls = Nulls.SKIP) Map<String, Long> policy,
     @OptionalField @Nullable RestoreRequest restore,
-    @OptionalField List<LibraryCommands.Named> libraries) {
+    @OptionalField List<LibraryCommands.Named> libraries,
+    @OptionalField String pool) {
   private static final int DEFAULT_KEY_GROUPS = 128;
 
   /**
@@ -99,7 +100,7 @@ record Submission(
         jarSha256,
         entryClass,
         arguments,
-        JobSettings.of(values),
+        JobSettings.of(values).withPool(pool),
         LibraryCommands.Named.checked(libraries));
   }
 }

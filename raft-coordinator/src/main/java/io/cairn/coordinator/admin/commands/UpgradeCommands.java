@@ -37,7 +37,8 @@ public final class UpgradeCommands {
       @OptionalField @Nullable RestoreRequest restore,
       @OptionalField List<LibraryCommands.Named> libraries,
       @OptionalField @Nullable Long timeoutMillis,
-      @OptionalField @Nullable Long probationMillis) {
+      @OptionalField @Nullable Long probationMillis,
+      @OptionalField String pool) {
     UpgradeRequest request(ClusterState state, JobSpec old, String who) {
       long usual =
           state.hasLevel(RuleLevel.PROBATION) ? UpgradeRequest.DEFAULT_PROBATION_MILLIS : 0;
@@ -81,6 +82,10 @@ public final class UpgradeCommands {
             () ->
                 body.as(NewVersion.class)
                     .request(command.replica().state(), job.spec(), body.whoOr("unknown")));
+    String pool = body.as(NewVersion.class).pool();
+    if (!pool.isEmpty() && !pool.equals(job.pool())) {
+      throw Body.wrong("pool", "should be " + job.pool() + "; move the job before you upgrade it");
+    }
     JobSpec spec = request.spec();
     return secrets.unlessIn(
         spec,

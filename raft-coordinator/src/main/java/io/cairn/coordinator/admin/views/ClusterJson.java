@@ -138,7 +138,8 @@ final class ClusterJson {
                               one.job(),
                               one.sinceWallMillis()))
                   .toList(),
-              inputs.releases().getOrDefault(place, "")));
+              inputs.releases().getOrDefault(place, ""),
+              agent.namedPool()));
     }
     return views;
   }

@@ -7,6 +7,7 @@ import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.PreviousVersion;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import io.cairn.coordinator.http.ProblemException;
 
 /** Describes the code and the arguments of a job for the HTTP API. */
@@ -30,6 +31,7 @@ final class DefinitionJson {
         spec.arguments(),
         spec.libraries().stream().map(one -> new LibraryRef(one.sha256(), one.name())).toList(),
         newest != null && newest.kind() == CheckpointKind.FINAL,
-        spec.graph().keyGroups());
+        spec.graph().keyGroups(),
+        Pools.stored(job.pool()));
   }
 }

@@ -24,6 +24,7 @@ import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
 import io.cairn.coordinator.checkpoint.value.HashedMap;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import io.cairn.coordinator.http.EmbeddedList;
 import io.cairn.coordinator.http.GraphInfos;
 import io.cairn.coordinator.http.Json;
@@ -176,6 +177,7 @@ final class JobJson {
     return new JobInfo(
         job.id().value(),
         job.spec().name(),
+        Pools.stored(job.pool()),
         job.status().name(),
         since == 0 ? null : since,
         job.attemptNumber().value(),

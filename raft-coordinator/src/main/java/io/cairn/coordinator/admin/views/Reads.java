@@ -102,6 +102,10 @@ public final class Reads {
         kept.of(ClusterJson.AGENTS, what, ClusterJson.AgentInputs.of(state, releases)));
   }
 
+  public CompletableFuture<Reply> pools(Call call) {
+    return read(call, state -> Reply.ok(new Listing.AllPools(PoolJson.of(state))));
+  }
+
   public CompletableFuture<Reply> leaders(Call call) {
     int limit = limit(call);
     return read(call, state -> Reply.ok(LeadersJson.of(state, limit)));

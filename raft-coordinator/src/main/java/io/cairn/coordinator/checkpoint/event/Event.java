@@ -20,12 +20,11 @@ import io.cairn.coordinator.checkpoint.state.SavepointName;
 import io.cairn.coordinator.checkpoint.state.Scaling;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
-import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Field;
-import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import io.cairn.coordinator.checkpoint.value.Reserved;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
@@ -46,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 @Reserved("19, 21, 24 to 27, 29, 44, 49 to 70")
 public sealed interface Event
     permits Event.OfJob,
+        AgentEvent,
         HealthEvent,
         MemberEvent,
         OldLogEvent,
@@ -55,11 +55,6 @@ public sealed interface Event
         JobHeld,
         AgentKilled,
         Event.Bootstrap,
-        Event.RegisterAgent,
-        Event.AgentStopping,
-        Event.AgentLost,
-        Event.AgentDraining,
-        Event.AgentRemoved,
         Event.SubmitJob,
         Event.RestoreJob {
   /** An event about a job that already exists. */
@@ -88,41 +83,6 @@ public sealed interface Event
       Text.name("cluster id", clusterId);
     }
   }
-
-  /**
-   * An agent registers and gets an incarnation number. The nonce identifies its process. If the
-   * same process registers again, it keeps its number.
-   */
-  @Field(2)
-  record RegisterAgent(
-      @Field(1) AgentId agent,
-      @Field(2) String nonce,
-      @Field(3) String dataHost,
-      @Field(4) int dataPort,
-      @Field(5) int slots,
-      @Field({6, 7}) SalvageWait salvage,
-      @Field(value = 8, level = 9, ignorable = true) String zone)
-      implements Event {
-    public RegisterAgent {
-      Text.name("nonce", nonce);
-      Text.name("data host", dataHost);
-      Text.name("zone", zone);
-    }
-  }
-
-  /** An agent's process has been told to stop, and waits for its tasks to be moved away. */
-  @Field(value = 37, level = 12)
-  record AgentStopping(@Field(1) AgentId agent, @Field(2) Incarnation incarnation)
-      implements Event {}
-
-  /** An agent has stopped or was silent for too long. Its jobs may wait to salvage checkpoints. */
-  @Field(3)
-  record AgentLost(
-      @Field(1) AgentId agent,
-      @Field(2) Incarnation incarnation,
-      @Field({3, 5}) SalvageWait salvage,
-      @Field(4) boolean stopped)
-      implements Event {}
 
   /** A user submits a job, with or without state to restore. The rule allocates the job's id. */
   @Field(4)
@@ -416,6 +376,27 @@ public sealed interface Event
     }
   }
 
+  /**
+   * A user moves a job to another pool, or within its pool. The job relocates as in a drain.
+   *
+   * @param slots how many of the job's slots each agent is to have, or empty if the leader chooses
+   */
+  @Field(value = 83, level = RuleLevel.POOLS, feature = "moving a job")
+  record MoveJob(
+      @Field(1) String requestId,
+      @Field(2) JobId job,
+      @Field(3) String pool,
+      @Field(4) SortedMap<String, Integer> slots,
+      @Field(5) String who)
+      implements OfJob, Asked {
+    public MoveJob {
+      Text.asked(requestId, who);
+      pool = Pools.checked(pool);
+      slots.keySet().forEach(agent -> Text.name("agent", agent));
+      slots = Collections.unmodifiableSortedMap(new TreeMap<>(slots));
+    }
+  }
+
   /** The leader has measured the load of an attempt, and has drawn its conclusions. */
   @Field(value = 38, level = 12)
   record LoadMeasured(@Field(1) JobId job, @Field(2) Attempt attempt, @Field(3) Scaling scaling)
@@ -469,30 +450,6 @@ public sealed interface Event
     public SavepointDeleted {
       Text.asked(requestId, who);
       SavepointName.check(name);
-    }
-  }
-
-  /** A user starts or ends the draining of an agent. */
-  @Field(16)
-  record AgentDraining(
-      @Field(1) String requestId,
-      @Field(2) AgentId agent,
-      @Field(3) boolean draining,
-      @Field(4) String who,
-      @Field(5) long wallMillis)
-      implements Event, Asked {
-    public AgentDraining {
-      Text.asked(requestId, who);
-      wallMillis = Math.max(0, wallMillis);
-    }
-  }
-
-  /** A user removes a lost agent that is not expected to come back. */
-  @Field(value = 33, level = 6, feature = "removing an agent")
-  record AgentRemoved(@Field(1) String requestId, @Field(2) AgentId agent, @Field(3) String who)
-      implements Event, Asked {
-    public AgentRemoved {
-      Text.asked(requestId, who);
     }
   }
 }

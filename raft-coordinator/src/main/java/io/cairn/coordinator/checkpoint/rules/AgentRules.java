@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -34,7 +34,7 @@ final class AgentRules {
 
   private AgentRules() {}
 
-  static Verdict register(ClusterState state, Event.RegisterAgent event) {
+  static Verdict register(ClusterState state, AgentEvent.RegisterAgent event) {
     if (event.dataPort() < 1 || event.dataPort() > MAX_PORT || event.dataHost().isEmpty()) {
       return Verdict.invalid(
           state,
@@ -67,8 +67,8 @@ final class AgentRules {
           known.status() == AgentStatus.REGISTERED
               ? known
               : known.withStatus(AgentStatus.REGISTERED).withStopping(false);
-      // The zone is missing if a coordinator of an older release logged the first registration.
-      AgentState zoned = back.withZone(event.zone());
+      // Both are missing if a coordinator of an older release logged the first registration.
+      AgentState zoned = back.withZone(event.zone()).withNamedPool(event.pool());
       ClusterState next = zoned.equals(known) ? state : state.withAgent(zoned);
       return Verdict.accepted(KillRules.survived(next, known), known.incarnation().value());
     }
@@ -96,7 +96,8 @@ final class AgentRules {
         .orElse(state);
   }
 
-  private static Verdict replace(ClusterState state, AgentState known, Event.RegisterAgent event) {
+  private static Verdict replace(
+      ClusterState state, AgentState known, AgentEvent.RegisterAgent event) {
     List<String> fenced = new ArrayList<>(known.fencedNonces());
     fenced.add(known.nonce());
     int surplus = Math.max(0, fenced.size() - AgentState.MAX_FENCED);
@@ -107,7 +108,7 @@ final class AgentRules {
 
   private static Verdict grant(
       ClusterState state,
-      Event.RegisterAgent event,
+      AgentEvent.RegisterAgent event,
       List<String> fenced,
       @Nullable AgentState before) {
     Incarnation granted = new Incarnation(state.lastIncarnation() + 1);
@@ -125,12 +126,13 @@ final class AgentRules {
             0,
             event.zone(),
             false,
-            before == null ? List.of() : before.exclusions());
+            before == null ? List.of() : before.exclusions(),
+            event.pool());
     return Verdict.accepted(state.withAgent(agent), granted.value());
   }
 
   /** Drains an incarnation that has been told to stop. The agent's next one is not drained. */
-  static Verdict stopping(ClusterState state, Event.AgentStopping event) {
+  static Verdict stopping(ClusterState state, AgentEvent.AgentStopping event) {
     AgentState known = state.agent(event.agent());
     if (known == null || !known.incarnation().equals(event.incarnation())) {
       return Verdict.ignored(state, "not the agent's newest incarnation");
@@ -140,7 +142,7 @@ final class AgentRules {
         : Verdict.accepted(state.withAgent(known.withStopping(true)));
   }
 
-  static Verdict lost(ClusterState state, Event.AgentLost event) {
+  static Verdict lost(ClusterState state, AgentEvent.AgentLost event) {
     AgentState known = state.agent(event.agent());
     if (known == null || !known.incarnation().equals(event.incarnation())) {
       return Verdict.ignored(state, "not the agent's newest incarnation");
@@ -158,7 +160,7 @@ final class AgentRules {
    * Removes a lost agent. Its jobs were already restarted when it was lost. If it comes back, it
    * registers as a new agent.
    */
-  static Verdict remove(ClusterState state, Event.AgentRemoved event) {
+  static Verdict remove(ClusterState state, AgentEvent.AgentRemoved event) {
     AgentState known = state.agent(event.agent());
     if (known == null) {
       return Verdict.notFound(state, "no agent " + event.agent());

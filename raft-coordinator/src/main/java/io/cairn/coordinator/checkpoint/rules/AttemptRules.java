@@ -137,6 +137,9 @@ public final class AttemptRules {
             + " is not registered as incarnation "
             + place.incarnation();
       }
+      if (!agent.serves(job)) {
+        return "agent " + place.agent() + " is not in the pool " + job.pool();
+      }
     }
     return withoutSlots(state, job, placement);
   }

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
@@ -37,6 +38,13 @@ final class CommandEntries {
           blank,
           restart.who(),
           restart.from().isNone() ? "restart" : "restart from checkpoint " + restart.from());
+    } else if (event instanceof Event.MoveJob move) {
+      return said(
+          blank,
+          move.who(),
+          move.slots().isEmpty()
+              ? "move to the pool " + move.pool()
+              : "move to the slots " + move.slots());
     } else if (event instanceof Event.RescaleJob rescale) {
       return said(
           blank,
@@ -84,10 +92,10 @@ final class CommandEntries {
           .about(state.jobNamed(restore.spec().name()));
     } else if (event instanceof CheckpointsDeleted deleted) {
       return blank.withText("delete checkpoints").about(state.job(deleted.job()));
-    } else if (event instanceof Event.AgentDraining drain) {
+    } else if (event instanceof AgentEvent.AgentDraining drain) {
       return said(blank, drain.who(), drain.draining() ? "drain" : "undrain")
           .withMember(drain.agent().value());
-    } else if (event instanceof Event.AgentRemoved removed) {
+    } else if (event instanceof AgentEvent.AgentRemoved removed) {
       return said(blank, removed.who(), "remove").withMember(removed.agent().value());
     } else if (event instanceof HealthEvent.AgentReadmitted back) {
       return said(blank, back.who(), "readmit").withMember(back.agent().value());

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.AgentKilled;
 import io.cairn.coordinator.checkpoint.event.Asked;
 import io.cairn.coordinator.checkpoint.event.BackupEnded;
@@ -29,9 +30,9 @@ public final class Dispatch {
   private static final Map<Class<?>, Rule<Event>> RULES = new HashMap<>();
 
   static {
-    on(Event.RegisterAgent.class, AgentRules::register);
-    on(Event.AgentStopping.class, AgentRules::stopping);
-    on(Event.AgentLost.class, AgentRules::lost);
+    on(AgentEvent.RegisterAgent.class, AgentRules::register);
+    on(AgentEvent.AgentStopping.class, AgentRules::stopping);
+    on(AgentEvent.AgentLost.class, AgentRules::lost);
     on(Event.StartAttempt.class, ofJob(AttemptRules::start));
     on(Event.TaskStatusUpdate.class, Dispatch::report);
     on(Event.CheckpointRequest.class, Dispatch::request);
@@ -72,6 +73,7 @@ public final class Dispatch {
     once(Event.SubmitJob.class, Requests.SUBMIT, SubmitRules::submit);
     once(Event.RestoreJob.class, Requests.RESTORE, ForeignRules::restore);
     once(Event.StopJob.class, "stop", ofJob(JobRules::stop));
+    once(Event.MoveJob.class, "move", ofJob(MoveRules::move));
     once(Event.RescaleJob.class, Requests.RESCALE, ofJob(RescaleRules::rescale));
     once(Event.UpgradeJob.class, "upgrade", ofJob(UpgradeRules::upgrade));
     once(Event.RestartJob.class, "restart", ofJob(AttemptEnd::restart));
@@ -79,9 +81,9 @@ public final class Dispatch {
     once(Event.BadRecordsOverridden.class, "bad-records", ofJob(BadRecordRules::override));
     once(Event.SavepointDeleted.class, "savepoint-deletion", ofJob(SavepointRules::delete));
     once(CheckpointsDeleted.class, "checkpoint-deletion", DeletionRules::delete);
-    once(Event.AgentDraining.class, "drain", DrainRules::change);
+    once(AgentEvent.AgentDraining.class, "drain", DrainRules::change);
     once(HealthEvent.AgentReadmitted.class, "readmission", ExclusionRules::readmit);
-    once(Event.AgentRemoved.class, "agent-removal", AgentRules::remove);
+    once(AgentEvent.AgentRemoved.class, "agent-removal", AgentRules::remove);
     RULES.put(
         Event.Bootstrap.class, (state, event) -> Verdict.ignored(state, "the cluster has an id"));
     checkThatAllHaveOne(Event.class);

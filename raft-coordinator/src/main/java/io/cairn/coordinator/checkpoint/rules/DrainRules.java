@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -22,7 +22,7 @@ import java.util.Set;
 final class DrainRules {
   private DrainRules() {}
 
-  static Verdict change(ClusterState state, Event.AgentDraining event) {
+  static Verdict change(ClusterState state, AgentEvent.AgentDraining event) {
     AgentState agent = state.agent(event.agent());
     if (agent == null) {
       return Verdict.notFound(state, "no agent " + event.agent());
@@ -38,24 +38,24 @@ final class DrainRules {
   }
 
   /**
-   * Returns whether the job is deploying or running, and either has a task on a draining agent or
-   * has already begun to move.
+   * Returns whether the job is deploying or running, and has a task on a draining agent or outside
+   * its pool, or was asked to move, or has already begun to move.
    */
   static boolean isToMove(ClusterState state, JobState job) {
     AttemptState attempt = job.attempt();
     if (attempt == null || !attempt.status().isLive()) {
       return false;
     }
-    if (attempt.relocating()) {
+    if (attempt.relocating() || !attempt.destination().isEmpty()) {
       return true;
     }
-    Set<Placement> draining = new HashSet<>();
+    Set<Placement> toLeave = new HashSet<>();
     for (AgentState agent : state.agents().values()) {
-      if (agent.isDraining()) {
-        draining.add(new Placement(agent.id(), agent.incarnation()));
+      if (agent.isDraining() || !agent.serves(job)) {
+        toLeave.add(new Placement(agent.id(), agent.incarnation()));
       }
     }
-    return !draining.isEmpty() && attempt.placement().stream().anyMatch(draining::contains);
+    return !toLeave.isEmpty() && attempt.placement().stream().anyMatch(toLeave::contains);
   }
 
   /**

@@ -41,8 +41,8 @@ public final class ExclusionRules {
   private ExclusionRules() {}
 
   /**
-   * Returns whether the agent may be excluded at this time. One agent always remains for the job,
-   * and suspicions exclude only a share of the agents.
+   * Returns whether the agent may be excluded at this time. One agent of its pool always remains
+   * for the job, and suspicions exclude only a share of the agents.
    */
   public static boolean mayExclude(
       ClusterState state, HealthEvent.AgentExcluded event, long elapsedMillis) {
@@ -56,7 +56,7 @@ public final class ExclusionRules {
       return false;
     }
     Exclusion last = agent.exclusion(event.job());
-    return !isCurrent(last, elapsedMillis) && !exceedsShare(state, event);
+    return !isCurrent(last, elapsedMillis) && !exceedsShare(state, agent.pool(), event);
   }
 
   /** Returns whether an exclusion is active, or a user has only just lifted it. */
@@ -67,12 +67,13 @@ public final class ExclusionRules {
                 && elapsedMillis - last.sinceElapsedMillis() < GRACE_MILLIS));
   }
 
-  private static boolean exceedsShare(ClusterState state, HealthEvent.AgentExcluded event) {
+  private static boolean exceedsShare(
+      ClusterState state, String pool, HealthEvent.AgentExcluded event) {
     int agents = 0;
     int excluded = 1;
     int suspected = 1;
     for (AgentState agent : state.agents().values()) {
-      if (agent.status() == AgentStatus.REGISTERED) {
+      if (agent.status() == AgentStatus.REGISTERED && agent.pool().equals(pool)) {
         agents++;
         List<Exclusion> barring =
             agent.activeExclusions().stream()

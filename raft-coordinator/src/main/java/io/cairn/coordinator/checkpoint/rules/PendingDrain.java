@@ -12,8 +12,9 @@ import io.cairn.coordinator.checkpoint.state.JobStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The move of a job off an agent that is being drained. Its cut is requested again until it
- * completes, because the sources stay stopped from the first request on.
+ * The move of a job off an agent that is being drained, or {@linkplain MoveRules to other agents}.
+ * Its cut is requested again until it completes, because the sources stay stopped from the first
+ * request on.
  */
 public record PendingDrain(@Override JobState job) implements JobChange {
   @Override

@@ -6,6 +6,7 @@ import io.cairn.coordinator.checkpoint.state.AgentStatus;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.ParallelismRange;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
@@ -17,10 +18,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Divides the cluster's slots among its jobs, so that a job which is not running loses no slot that
- * it is entitled to. The shares are derived from one version of the replicated state, in time
+ * Divides the slots of each pool among its jobs, so that a job which is not running loses no slot
+ * that it is entitled to. The shares are derived from one version of the replicated state, in time
  * proportional to the number of jobs, agents and placed tasks. An instance does not change after
  * {@link #of} has returned it.
  *
@@ -37,7 +39,9 @@ import java.util.TreeMap;
  * </ol>
  *
  * <p>Within each step, older jobs come first. A reservation is made only if it is large enough for
- * the job to run. A job that does not fit therefore never keeps another one from running.
+ * the job to run. A job that does not fit therefore never keeps another one from running again.
+ * From format level {@value RuleLevel#LASTING_CLAIMS} on, it does keep the jobs that never ran from
+ * starting, because it needs the free slots as soon as its agent returns.
  *
  * <p>Below format level {@value RuleLevel#KEPT_SLOTS}, a job has only the slots in which its tasks
  * run.
@@ -54,7 +58,11 @@ public final class SlotShares {
   /** The number of slots that each job uses, keeps or has reserved, without draining agents. */
   private final Map<JobId, Long> shares = new TreeMap<>();
 
-  private long unclaimed;
+  /** The slots that no job uses, keeps or has reserved, by pool. */
+  private final Map<String, Long> unclaimed = new TreeMap<>();
+
+  /** For each pool, the oldest job that has run before and does not fit now. */
+  private final Map<String, JobState> claimants = new TreeMap<>();
 
   private SlotShares(ClusterState state) {
     this.state = state;
@@ -65,7 +73,7 @@ public final class SlotShares {
     for (AgentState agent : state.agents().values()) {
       if (agent.mayHostMore()) {
         all.room.put(agent.id(), agent.slots());
-        all.unclaimed += agent.slots();
+        all.unclaimed.merge(agent.pool(), (long) agent.slots(), Long::sum);
       }
     }
     List<JobState> jobs = new ArrayList<>();
@@ -83,7 +91,22 @@ public final class SlotShares {
 
   /** Returns how many slots a job can count on: its own share, and those that no job claims. */
   public long availableTo(JobState job) {
-    return shareOf(job) + unclaimed;
+    return shareOf(job) + (aheadOf(job) == null ? unclaimed.getOrDefault(job.pool(), 0L) : 0);
+  }
+
+  /** Returns the waiting job whose claim keeps this one from its first start, or null. */
+  public @Nullable JobState aheadOf(JobState job) {
+    return job.attempt() == null ? claimant(job.pool()) : null;
+  }
+
+  /** Returns the job that waits to run again and claims all free slots of a pool, or null. */
+  @Nullable JobState claimant(String pool) {
+    return claimants.get(pool);
+  }
+
+  /** Returns how many slots of a pool a job can have that has never run there. */
+  long openToNewcomers(String pool) {
+    return claimant(pool) == null ? unclaimed.getOrDefault(pool, 0L) : 0;
   }
 
   /** Returns how many further slots a job needs before its next attempt can start, or 0. */
@@ -91,8 +114,8 @@ public final class SlotShares {
     return Math.max(0, neededToStart(job) - availableTo(job));
   }
 
-  /** Returns how many slots the other jobs use or keep on each agent. */
-  public SortedMap<AgentId, Integer> takenExcept(JobId except) {
+  /** Returns how many slots the other jobs use or keep on each agent. With null, all count. */
+  public SortedMap<AgentId, Integer> takenExcept(@Nullable JobId except) {
     SortedMap<AgentId, Integer> taken = new TreeMap<>();
     places.forEach(
         (job, slots) -> {
@@ -130,6 +153,13 @@ public final class SlotShares {
     }
     first.forEach(job -> reserve(job, least(job)));
     first.forEach(job -> reserveFor(job, changes(job, false)));
+    if (state.hasLevel(RuleLevel.LASTING_CLAIMS)) {
+      displaced.stream().filter(job -> job.attempt() != null).forEach(this::reserveToRunAgain);
+      displaced.removeIf(job -> job.attempt() != null);
+      jobs.stream()
+          .filter(this::waitsToRunAgain)
+          .forEach(job -> claimants.putIfAbsent(job.pool(), job));
+    }
     displaced.forEach(this::reserveToRunAgain);
     for (JobState job : jobs) {
       if (job.status().hasLiveAttempt() && isOnDrainingAgent(job)) {
@@ -137,6 +167,12 @@ public final class SlotShares {
       }
     }
     jobs.forEach(job -> reserveFor(job, changes(job, true)));
+  }
+
+  private boolean waitsToRunAgain(JobState job) {
+    return (job.status() == JobStatus.RESTARTING || job.status() == JobStatus.SALVAGING)
+        && job.attempt() != null
+        && shareOf(job) < least(job);
   }
 
   /** Returns the job's changes that concern its slots. */
@@ -168,7 +204,9 @@ public final class SlotShares {
     boolean free =
         stopped.entrySet().stream()
             .allMatch(slots -> slots.getValue() <= room.getOrDefault(slots.getKey(), 0));
-    if (free && last.size() >= least(job)) {
+    if (free
+        && last.size() >= least(job)
+        && last.stream().noneMatch(slot -> isForeign(job, slot.agent()))) {
       stopped.forEach((agent, slots) -> claim(job, agent, slots));
       places.put(job.id(), last);
     }
@@ -183,17 +221,23 @@ public final class SlotShares {
     int slots = Math.min(wanted, room.getOrDefault(agent, 0));
     if (slots > 0) {
       room.merge(agent, -slots, Integer::sum);
-      shares.merge(job.id(), (long) slots, Long::sum);
-      unclaimed -= slots;
+      shares.merge(job.id(), isForeign(job, agent) ? 0L : slots, Long::sum);
+      unclaimed.merge(Objects.requireNonNull(state.agent(agent)).pool(), (long) -slots, Long::sum);
     }
+  }
+
+  /** Returns whether the agent is in another pool, which the job is leaving. */
+  private boolean isForeign(JobState job, AgentId id) {
+    AgentState agent = state.agent(id);
+    return agent != null && !agent.serves(job);
   }
 
   /** Raises a job's share to this number of slots, if that many are available to it. */
   private void reserve(JobState job, long total) {
     long more = total - shareOf(job);
-    if (more > 0 && more <= unclaimed) {
+    if (more > 0 && total <= availableTo(job)) {
       shares.put(job.id(), total);
-      unclaimed -= more;
+      unclaimed.merge(job.pool(), -more, Long::sum);
     }
   }
 
@@ -236,8 +280,11 @@ public final class SlotShares {
     return onDrainingAgents(job) > 0;
   }
 
+  /** For a job that is leaving a pool, all agents of that pool count as draining. */
   private long onDrainingAgents(JobState job) {
-    return Slots.inUse(state, job).stream().filter(slot -> !room.containsKey(slot.agent())).count();
+    return Slots.inUse(state, job).stream()
+        .filter(slot -> !Slots.isUsable(state, job, slot))
+        .count();
   }
 
   /**
@@ -252,6 +299,8 @@ public final class SlotShares {
     return attempt.relocating()
         || attempt.placement().stream()
             .map(place -> state.agent(place.agent()))
-            .allMatch(agent -> agent != null && agent.status() == AgentStatus.REGISTERED);
+            .allMatch(
+                agent ->
+                    agent != null && agent.status() == AgentStatus.REGISTERED && agent.serves(job));
   }
 }

@@ -95,10 +95,15 @@ public final class Slots {
    */
   public static @Nullable String lack(ClusterState state, JobState job, JobGraph graph) {
     int needed = needed(state, graph);
-    long free = SlotShares.of(state).availableTo(job);
-    return needed <= free
-        ? null
-        : needed + " slots are needed, " + free + " are there for it; start another agent first";
+    SlotShares shares = SlotShares.of(state);
+    long free = shares.availableTo(job);
+    return needed <= free ? null : new SlotShortage(state, shares, job).describe(needed, free);
+  }
+
+  /** Returns whether the agent of this slot may get new tasks of the job. */
+  public static boolean isUsable(ClusterState state, JobState job, Placement slot) {
+    AgentState agent = state.agent(slot.agent());
+    return agent != null && agent.mayHostMore() && agent.serves(job);
   }
 
   /**

@@ -11,6 +11,7 @@ import io.cairn.coordinator.checkpoint.state.SavepointInfo;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -44,7 +45,7 @@ public final class StartWarnings {
     this.earlier = NameHistory.jobs(before, started.spec().name());
   }
 
-  /** Returns the warnings about the state from which the job starts. */
+  /** Returns the warnings about the state from which the job starts, and about its pool. */
   public List<String> aboutOutput() {
     List<String> warnings = new ArrayList<>();
     Start start = start();
@@ -67,6 +68,13 @@ public final class StartWarnings {
                   + " starts without the imported changes; to keep them, restore that savepoint"
                   + " again")
               .formatted(last.id()));
+    }
+    if (last != null
+        && !last.pool().equals(Pools.DEFAULT)
+        && started.pool().equals(Pools.DEFAULT)) {
+      warnings.add(
+          "%s ran in the pool %s, and this job is in the default pool; to change that, run 'cairn job move %s %2$s'"
+              .formatted(last.id(), last.pool(), history.name()));
     }
     return warnings;
   }

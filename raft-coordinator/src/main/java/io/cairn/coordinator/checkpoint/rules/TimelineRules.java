@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.AgentKilled;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
@@ -166,7 +167,7 @@ public final class TimelineRules implements Transitions {
 
   @Override
   public void agent(@Nullable AgentState old, AgentState now) {
-    if (!(change.event() instanceof Event.AgentDraining)) {
+    if (!(change.event() instanceof AgentEvent.AgentDraining)) {
       entries.add(entry(Kind.AGENT, statusOf(old, now)).withMember(now.id().value()));
     }
   }
@@ -302,9 +303,9 @@ public final class TimelineRules implements Transitions {
   private String agentBehind(JobState job) {
     Event event = change.event();
     AttemptState attempt = job.attempt();
-    if (event instanceof Event.AgentLost lost) {
+    if (event instanceof AgentEvent.AgentLost lost) {
       return lost.agent().value();
-    } else if (event instanceof Event.RegisterAgent again) {
+    } else if (event instanceof AgentEvent.RegisterAgent again) {
       return again.agent().value();
     } else if (event instanceof HealthEvent.TasksEvicted evicted) {
       return evicted.agent().value();

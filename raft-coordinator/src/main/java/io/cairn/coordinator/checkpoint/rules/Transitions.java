@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.member.Exclusion;
 import io.cairn.coordinator.checkpoint.member.MemberDirectory;
@@ -92,9 +93,9 @@ public interface Transitions {
   /** A thousand agents may register or be lost at once, so those events compare only their own. */
   private static Iterable<AgentState> candidates(Change change) {
     AgentState one = null;
-    if (change.event() instanceof Event.RegisterAgent registered) {
+    if (change.event() instanceof AgentEvent.RegisterAgent registered) {
       one = change.after().agent(registered.agent());
-    } else if (change.event() instanceof Event.AgentLost lost) {
+    } else if (change.event() instanceof AgentEvent.AgentLost lost) {
       one = change.after().agent(lost.agent());
     }
     return one == null ? change.after().agents().values() : List.of(one);

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
 import io.cairn.coordinator.checkpoint.event.JobHeld;
@@ -49,8 +50,8 @@ public final class UpgradeSteps {
       return step(state, state.job(of.job()));
     }
     ClusterState next = state;
-    if (event instanceof Event.AgentLost
-        || event instanceof Event.RegisterAgent
+    if (event instanceof AgentEvent.AgentLost
+        || event instanceof AgentEvent.RegisterAgent
         || event instanceof HealthEvent.TasksEvicted
         || event instanceof JobHeld) {
       for (JobState job : state.jobs().values()) {

@@ -77,7 +77,13 @@ public record CheckpointSchedule(
     all.putAll(changed);
     boolean pause = Setting.PAUSED.checked(all.getOrDefault(Setting.PAUSED, 0L)) == 1;
     all.remove(Setting.PAUSED);
-    return new CheckpointSchedule(JobSettings.of(all), pause, notBeforeElapsedMillis);
+    return new CheckpointSchedule(
+        JobSettings.of(all).withPool(policy.pool()), pause, notBeforeElapsedMillis);
+  }
+
+  /** Returns a copy for another pool. */
+  public CheckpointSchedule withPool(String pool) {
+    return new CheckpointSchedule(policy.withPool(pool), paused, notBeforeElapsedMillis);
   }
 
   /**

@@ -1,14 +1,16 @@
 package io.cairn.coordinator.checkpoint.setting;
 
 import io.cairn.coordinator.checkpoint.value.Hash64;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
 
 /**
  * A job's settings for checkpoints and restarts. It holds a value for every {@link Setting} except
- * PAUSED, which is stored in the job's schedule instead. This class is immutable, and its
- * constructor checks the values.
+ * PAUSED, which is stored in the job's schedule instead. It also names the job's pool, which thus
+ * outlasts upgrades and rollbacks, and is stored with each checkpoint. This class is immutable, and
+ * its constructor checks the values.
  *
  * <p>Instead of a fixed interval, a user may set goals from which the interval is computed. The
  * recovery goal limits how much input is processed again after a failure. The overhead goal limits
@@ -28,9 +30,11 @@ public final class JobSettings {
   private static final long MIN_RECOVERY_MILLIS = 1_000;
 
   private final long[] values;
+  private final String pool;
   private final long hash;
 
-  private JobSettings(long[] values) {
+  private JobSettings(long[] values, String pool) {
+    this.pool = pool;
     this.values = values;
     for (Setting setting : Setting.values()) {
       setting.checked(get(setting));
@@ -62,7 +66,7 @@ public final class JobSettings {
   public static JobSettings of(Map<Setting, Long> named) {
     long[] values = Arrays.stream(Setting.values()).mapToLong(Setting::usual).toArray();
     named.forEach((setting, value) -> values[setting.code() - 1] = value);
-    return new JobSettings(values);
+    return new JobSettings(values, Pools.DEFAULT);
   }
 
   /**
@@ -85,7 +89,8 @@ public final class JobSettings {
                 Setting.RETAINED, (long) retained,
                 Setting.MAX_RESTARTS, (long) maxRestarts,
                 Setting.RESTART_DELAY_MILLIS, restartDelayMillis))
-            .values);
+            .values,
+        Pools.DEFAULT);
   }
 
   /** Returns the value of a setting. For PAUSED it is always 0. */
@@ -101,7 +106,16 @@ public final class JobSettings {
   public JobSettings with(Setting setting, long value) {
     Map<Setting, Long> all = all();
     all.put(setting, value);
-    return of(all);
+    return of(all).withPool(pool);
+  }
+
+  public String pool() {
+    return pool;
+  }
+
+  /** Returns a copy for another pool; see {@link Pools#checked}. */
+  public JobSettings withPool(String name) {
+    return name.equals(pool) ? this : new JobSettings(values, Pools.checked(name));
   }
 
   /** Returns all values, in the order of the settings. */
@@ -162,6 +176,9 @@ public final class JobSettings {
         add(hash, later.shown(), later);
       }
     }
+    if (!pool.equals(Pools.DEFAULT)) {
+      hash.add("pool").add(pool);
+    }
   }
 
   private void add(Hash64 hash, String name, Setting... group) {
@@ -175,16 +192,18 @@ public final class JobSettings {
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof JobSettings policy && Arrays.equals(values, policy.values);
+    return other instanceof JobSettings policy
+        && Arrays.equals(values, policy.values)
+        && pool.equals(policy.pool);
   }
 
   @Override
   public int hashCode() {
-    return Arrays.hashCode(values);
+    return 31 * Arrays.hashCode(values) + pool.hashCode();
   }
 
   @Override
   public String toString() {
-    return all().toString();
+    return all() + (pool.equals(Pools.DEFAULT) ? "" : " in " + pool);
   }
 }

@@ -8,6 +8,7 @@ import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.Hashed;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param stopping whether this incarnation has been told to stop, which drains it. The value stays
  *     true for a LOST agent only if that agent has left without any task
  * @param exclusions the present and the recent exclusions, at most one for each scope
+ * @param namedPool the pool that the agent names, or empty for the default pool
  */
 @Editable
 @Field(2)
@@ -50,7 +52,8 @@ public record AgentState(
     @Field(11) long sinceWallMillis,
     @Field(value = 12, level = 9, ignorable = true) String zone,
     @Field(value = 13, level = 12) boolean stopping,
-    @Field(value = 14, level = RuleLevel.EXCLUSIONS) List<Exclusion> exclusions)
+    @Field(value = 14, level = RuleLevel.EXCLUSIONS) List<Exclusion> exclusions,
+    @Field(value = 15, level = RuleLevel.POOLS) String namedPool)
     implements Hashed, AgentStateEdit.With {
   /**
    * The number of replaced processes that are remembered. It allows for several processes being
@@ -70,6 +73,16 @@ public record AgentState(
    */
   public boolean isRegisteredAs(Incarnation number) {
     return mayHostMore() && incarnation.equals(number);
+  }
+
+  /** Returns the pool whose jobs the agent runs. */
+  public String pool() {
+    return namedPool.isEmpty() ? Pools.DEFAULT : namedPool;
+  }
+
+  /** Returns whether the agent is in the job's pool. */
+  public boolean serves(JobState job) {
+    return pool().equals(job.pool());
   }
 
   /** Returns the agent's zone. An agent that names none shares a zone with those on its host. */
@@ -149,6 +162,9 @@ public record AgentState(
       hash.add("stopping");
     }
     exclusions.forEach(exclusion -> exclusion.addTo(hash));
+    if (!namedPool.isEmpty()) {
+      hash.add("pool").add(namedPool);
+    }
     return hash.end();
   }
 }

@@ -14,8 +14,10 @@ import io.cairn.coordinator.checkpoint.value.HashedMap;
 import io.cairn.coordinator.checkpoint.value.NotStored;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
 
 /**
  * The newest {@linkplain Attempt attempt} of a job. If only some failover regions fail, the others
@@ -40,6 +42,8 @@ import java.util.Set;
  *     checkpoint and move to other agents
  * @param displaced whether another job has started while this attempt was over and its job had no
  *     claim to its slots. The job does not get that claim back if its agents return
+ * @param destination the number of slots on each agent to which a user has asked the job to move,
+ *     or empty if nobody has
  */
 @Editable
 @Field(5)
@@ -57,7 +61,8 @@ public record AttemptState(
     @Field(9) int checkpointFailures,
     @Field(10) boolean relocating,
     @Field(level = 5) RegionAttempts regions,
-    @Field(value = 13, level = RuleLevel.KEPT_SLOTS) boolean displaced)
+    @Field(value = 13, level = RuleLevel.KEPT_SLOTS) boolean displaced,
+    @Field(value = 14, level = RuleLevel.POOLS) SortedMap<String, Integer> destination)
     implements Hashed, AttemptStateEdit.With {
 
   /** Creates a new attempt with the status DEPLOYING. */
@@ -78,7 +83,8 @@ public record AttemptState(
         0,
         false,
         RegionAttempts.of(number),
-        false);
+        false,
+        Collections.emptySortedMap());
   }
 
   /**
@@ -195,6 +201,7 @@ public record AttemptState(
     if (displaced) {
       hash.add("displaced");
     }
+    destination.forEach((agent, slots) -> hash.add(agent).add(slots));
     regions.addTo(hash);
     return hash.end();
   }

@@ -97,6 +97,11 @@ public record JobSpec(
     return new JobSpec(name, graph, jarSha256, entryClass, arguments, other, libraries);
   }
 
+  /** Returns the same job for another pool. That of a submitted job is {@link JobState#pool}. */
+  public JobSpec withPool(String pool) {
+    return withPolicy(policy.withPool(pool));
+  }
+
   /** Computes the hash of the whole specification. The result is not cached here. */
   public long computeHash() {
     Hash64 hash = Hash64.of("spec").add(name).add(jarSha256).add(entryClass).add(graph.keyGroups());

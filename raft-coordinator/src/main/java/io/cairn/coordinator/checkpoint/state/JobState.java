@@ -98,6 +98,11 @@ public record JobState(
     return schedule.policy();
   }
 
+  /** Returns the pool in which the job's tasks are placed. */
+  public String pool() {
+    return policy().pool();
+  }
+
   /**
    * Returns the parallelism that a user has requested, and the parallelisms that the job had
    * earlier.

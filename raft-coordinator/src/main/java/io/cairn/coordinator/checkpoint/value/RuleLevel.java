@@ -68,5 +68,11 @@ public final class RuleLevel {
   /** The state keeps a timeline of rare events, and a new leader says why it leads. */
   public static final int TIMELINE = 14;
 
+  /** Agents and jobs belong to pools, and a user can move a job. */
+  public static final int POOLS = 14;
+
+  /** A job that waits for slots to run again comes before the jobs that never ran. */
+  public static final int LASTING_CLAIMS = 14;
+
   private RuleLevel() {}
 }

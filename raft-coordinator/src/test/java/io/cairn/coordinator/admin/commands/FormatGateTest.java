@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.cairn.admin.answer.Problem;
 import io.cairn.coordinator.checkpoint.Samples;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
@@ -97,7 +98,8 @@ class FormatGateTest {
 
   @Test
   void aKindOfEventRequiresItsLevel() {
-    assertRequires(6, "removing an agent", new Event.AgentRemoved("r", new AgentId("a1"), "ann"));
+    assertRequires(
+        6, "removing an agent", new AgentEvent.AgentRemoved("r", new AgentId("a1"), "ann"));
     var skip = new BadRecordOverride("read", BadRecordOverride.Action.SKIP, 1, "ann");
     assertRequires(7, "a policy for bad records", new Event.BadRecordsOverridden("r", JOB, skip));
   }

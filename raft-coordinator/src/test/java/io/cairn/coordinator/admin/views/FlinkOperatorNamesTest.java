@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.admin.AdminFixture;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
@@ -41,7 +42,7 @@ class FlinkOperatorNamesTest {
       assertEquals(200, admin.post("jobs", JOB.formatted(AdminFixture.SHA)).status());
       admin.replica.applyAsOther(
           List.of(
-              new Event.RegisterAgent(agent, "n", "127.0.0.1", 9, 2, SalvageWait.NONE, ""),
+              new AgentEvent.RegisterAgent(agent, "n", "127.0.0.1", 9, 2, SalvageWait.NONE, "", ""),
               new Event.StartAttempt(id, Attempt.NONE, CheckpointId.NONE, List.of(place, place))));
       admin.status(1, 0, TaskPhase.FAILED, 0);
 

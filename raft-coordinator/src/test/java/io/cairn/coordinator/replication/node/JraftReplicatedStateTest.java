@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -34,8 +35,15 @@ class JraftReplicatedStateTest {
   @TempDir Path root;
 
   private static Event agent(int number) {
-    return new Event.RegisterAgent(
-        new AgentId("a" + number), "nonce-" + number, "127.0.0.1", 9000, 4, SalvageWait.NONE, "");
+    return new AgentEvent.RegisterAgent(
+        new AgentId("a" + number),
+        "nonce-" + number,
+        "127.0.0.1",
+        9000,
+        4,
+        SalvageWait.NONE,
+        "",
+        "");
   }
 
   private static Term term(TestCluster cluster, String id) {

@@ -11,6 +11,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.RpcFactoryHelper;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.AgentId;
@@ -40,8 +41,8 @@ class RebuiltReplicaTest {
       List<Event> events = new ArrayList<>();
       for (int i = from; i < to; i++) {
         events.add(
-            new Event.RegisterAgent(
-                new AgentId("a" + i), "n" + i, "127.0.0.1", 9000, 4, SalvageWait.NONE, ""));
+            new AgentEvent.RegisterAgent(
+                new AgentId("a" + i), "n" + i, "127.0.0.1", 9000, 4, SalvageWait.NONE, "", ""));
       }
       try {
         Term term = leader.leadership().readyTerm().orElse(new Term(1));

@@ -10,6 +10,7 @@ import com.alipay.sofa.jraft.closure.CatchUpClosure;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.Replicator;
 import com.alipay.sofa.jraft.util.ThreadId;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.AgentId;
@@ -99,8 +100,8 @@ class StalledReplicatorsTest {
 
   private static void register(JraftReplicatedState leader, String agent) throws Exception {
     Event event =
-        new Event.RegisterAgent(
-            new AgentId(agent), "nonce", "127.0.0.1", 9000, 4, SalvageWait.NONE, "");
+        new AgentEvent.RegisterAgent(
+            new AgentId(agent), "nonce", "127.0.0.1", 9000, 4, SalvageWait.NONE, "", "");
     Term term = leader.leadership().readyTerm().orElseThrow();
     assertTrue(Await.get(leader.propose(term, List.of(event))).get(0).isAccepted());
   }

@@ -9,6 +9,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.AgentId;
@@ -252,7 +253,8 @@ class RaftPortTest {
 
   private static void writes(JraftReplicatedState replica, String agent) throws Exception {
     Event event =
-        new Event.RegisterAgent(new AgentId(agent), "n", "127.0.0.1", 1, 1, SalvageWait.NONE, "");
+        new AgentEvent.RegisterAgent(
+            new AgentId(agent), "n", "127.0.0.1", 1, 1, SalvageWait.NONE, "", "");
     Term term = replica.leadership().readyTerm().orElseThrow();
     assertTrue(Await.get(replica.propose(term, List.of(event))).get(0).isAccepted());
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.AgentId;
@@ -71,7 +72,8 @@ class RaftTlsTest {
 
   private static void register(JraftReplicatedState leader, String agent) throws Exception {
     Event event =
-        new Event.RegisterAgent(new AgentId(agent), "n", "127.0.0.1", 1, 1, SalvageWait.NONE, "");
+        new AgentEvent.RegisterAgent(
+            new AgentId(agent), "n", "127.0.0.1", 1, 1, SalvageWait.NONE, "", "");
     Term term = leader.leadership().readyTerm().orElseThrow();
     assertTrue(Await.get(leader.propose(term, List.of(event))).get(0).isAccepted());
   }

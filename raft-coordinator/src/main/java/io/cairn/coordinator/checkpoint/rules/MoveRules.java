@@ -1,0 +1,87 @@
+package io.cairn.coordinator.checkpoint.rules;
+
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.state.AgentState;
+import io.cairn.coordinator.checkpoint.state.AttemptState;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rules for moving a job to another pool, or to other agents of its pool. They only record
+ * where the job belongs. A running job then has a {@link PendingDrain}, and relocates.
+ */
+final class MoveRules {
+  private MoveRules() {}
+
+  static Verdict move(ClusterState state, Event.MoveJob event) {
+    JobState job = state.existing(event.job());
+    if (job.status().isEnded()) {
+      return Verdict.conflict(
+          state, job.id() + " has ended: " + job.status() + "; submit it in the other pool");
+    }
+    if (event.pool().equals(job.pool()) && event.slots().isEmpty()) {
+      return Verdict.accepted(state);
+    }
+    JobState moved = job.withSchedule(job.schedule().withPool(event.pool()));
+    AttemptState attempt = job.attempt();
+    if (attempt == null || !job.status().hasLiveAttempt()) {
+      return event.slots().isEmpty()
+          ? Verdict.accepted(state.with(displaced(moved)))
+          : Verdict.conflict(state, job.id() + " is " + job.status() + "; wait until it runs");
+    }
+    String obstacle = obstacle(state, moved, event.slots());
+    return obstacle != null
+        ? Verdict.conflict(state, obstacle)
+        : Verdict.accepted(state.with(moved.withAttempt(attempt.withDestination(event.slots()))));
+  }
+
+  /** A job that waits has no first claim to the slots of its new pool. */
+  private static JobState displaced(JobState job) {
+    AttemptState attempt = job.attempt();
+    return attempt == null ? job : job.withAttempt(attempt.withDisplaced(true));
+  }
+
+  /** A running job is never sent where it does not fit, because it could not restart there. */
+  private static @Nullable String obstacle(
+      ClusterState state, JobState moved, Map<String, Integer> slots) {
+    JobState job = state.existing(moved.id());
+    if (StopRules.isStopping(job)
+        || !JobChange.requested(state, job).isEmpty()
+        || new PendingDrain(job).phase() == JobChange.Phase.CUTTING) {
+      return job.id() + " is being upgraded, rescaled, moved or stopped; wait until that is done";
+    }
+    SlotShares shares = SlotShares.of(state);
+    int needed = Slots.needed(state, job.spec().graph());
+    if (!moved.pool().equals(job.pool())) {
+      // The job may be on its way out of the pool to which it now returns.
+      long free =
+          shares.openToNewcomers(moved.pool())
+              + Slots.inUse(state, job).stream()
+                  .filter(slot -> Slots.isUsable(state, moved, slot))
+                  .count();
+      if (free < needed) {
+        return new SlotShortage(state, shares, moved).describe(needed, free);
+      }
+    }
+    if (!slots.isEmpty() && slots.values().stream().mapToLong(count -> count).sum() != needed) {
+      return "the slots must add up to " + needed + ", which the job needs";
+    }
+    Map<AgentId, Integer> taken = shares.takenExcept(job.id());
+    for (Map.Entry<String, Integer> wanted : slots.entrySet()) {
+      AgentState agent =
+          AgentId.isOne(wanted.getKey()) ? state.agent(new AgentId(wanted.getKey())) : null;
+      if (agent == null
+          || !agent.mayHostMore()
+          || !agent.serves(moved)
+          || wanted.getValue() < 1
+          || wanted.getValue() > agent.slots() - taken.getOrDefault(agent.id(), 0)) {
+        return "agent %s cannot give the job %d slots in the pool %s; see 'cairn agent list'"
+            .formatted(wanted.getKey(), wanted.getValue(), moved.pool());
+      }
+    }
+    return null;
+  }
+}
