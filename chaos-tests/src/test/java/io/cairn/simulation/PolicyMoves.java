@@ -33,9 +33,7 @@ final class PolicyMoves {
 
   private static void request(World world, JobState old, JobState job) {
     CheckpointId id = job.counters().lastCheckpoint();
-    // A return to the cut of another job skips the ids up to that cut.
-    if (id.equals(old.counters().lastCheckpoint())
-        || (job.versions().returning() != null && job.checkpoint(id) == null)) {
+    if (id.equals(old.counters().lastCheckpoint()) || Rollbacks.hasSkippedIds(job)) {
       return;
     }
     CheckpointState requested = job.checkpoint(id);

@@ -9,6 +9,7 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.PreviousVersion;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
+import io.cairn.coordinator.checkpoint.state.VersionHistory;
 import io.cairn.coordinator.checkpoint.state.VersionStep;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
@@ -56,7 +57,16 @@ final class Rollbacks {
 
   /** Returns whether a job that has not ended went back to a cut by the rule of format level 13. */
   static boolean isWithoutProbation(JobState old, JobState job) {
-    return old != null && job.versions().history().present() > old.versions().history().present();
+    return old != null
+        && job.versions().history().present() > old.versions().history().present()
+        && job.versions().done() == old.versions().done();
+  }
+
+  /** A return to the cut of another job skips the checkpoint ids up to that cut. */
+  static boolean hasSkippedIds(JobState job) {
+    return job.versions().upgrade() != null
+        && job.versions().upgrade().toCut() != null
+        && job.checkpoint(job.counters().lastCheckpoint()) == null;
   }
 
   /** Gives a command every few hundred milliseconds, until the faults cease. */
@@ -68,18 +78,30 @@ final class Rollbacks {
           if (!cluster.faults().isOver()) {
             JobState job = world.chance(0.8) ? jobs.anyUnended() : jobs.any();
             if (job != null && cluster.ledger().state().hasLevel(RuleLevel.ROLLBACK)) {
-              people.propose(command(job));
-              if (cluster.ledger().state().hasLevel(RuleLevel.SAFE_CHANGES) && world.chance(0.3)) {
-                withdrawAt(
-                    job.id(),
-                    List.of(UpgradeStep.values())
-                        .get(world.random.nextInt(UpgradeStep.values().length)),
-                    100);
+              Event command = command(job);
+              people.propose(command);
+              if (command instanceof Event.StopJob && world.chance(0.7)) {
+                people.propose(
+                    returnToCut(
+                        "revival-" + requests, job, job.versions().history().present() - 1));
+              }
+              if (cluster.ledger().state().hasLevel(RuleLevel.SAFE_CHANGES)) {
+                mayWithdraw(job.id(), command);
               }
             }
             start();
           }
         });
+  }
+
+  /** Only an upgrade has a cut, which a withdrawal would otherwise seldom meet. */
+  private void mayWithdraw(JobId id, Event command) {
+    List<UpgradeStep> steps = List.of(UpgradeStep.values());
+    if (command instanceof Event.UpgradeJob && world.chance(0.35)) {
+      withdrawAt(id, UpgradeStep.CUT, 300);
+    } else if (world.chance(0.15)) {
+      withdrawAt(id, steps.get(world.random.nextInt(steps.size())), 100);
+    }
   }
 
   /** Most steps are short, so the user looks for one every few milliseconds. Some ids are stale. */
@@ -111,6 +133,10 @@ final class Rollbacks {
     }
     if (job.versions().pending() != null) {
       return new VersionEvent.CutGivenUp(job.id(), job.attemptNumber());
+    }
+    VersionHistory history = job.versions().history();
+    if (history.returnedTo() != 0 && world.chance(0.5)) {
+      return returnToCut(request, job, history.present() - 1);
     }
     if (previous.isEmpty() || world.chance(0.3)) {
       return upgrade(job);

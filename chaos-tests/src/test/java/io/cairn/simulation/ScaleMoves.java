@@ -103,7 +103,12 @@ final class ScaleMoves {
     Phase to = phase(job);
     JobGraph graph = job.spec().graph();
     if (from == to) {
-      boolean upgraded = !job.spec().jarSha256().equals(old.spec().jarSha256());
+      // A return to a cut may keep the jar, and change only the parallelism.
+      boolean upgraded =
+          (old.versions().starting() == null
+                  ? job.versions().starting() != null
+                  : job.versions().rolledBack() > old.versions().rolledBack())
+              || Rollbacks.isWithoutProbation(old, job);
       Violation.unless(
           upgraded || (from == Phase.UNPROVEN && replaced) || graph.equals(old.spec().graph()),
           "%s is another graph",
@@ -130,7 +135,7 @@ final class ScaleMoves {
 
   private static void requested(ClusterState before, JobState old, JobState job) {
     CheckpointId id = job.counters().lastCheckpoint();
-    if (id.equals(old.counters().lastCheckpoint())) {
+    if (id.equals(old.counters().lastCheckpoint()) || Rollbacks.hasSkippedIds(job)) {
       return;
     }
     CheckpointKind kind = job.checkpoint(id).kind();
