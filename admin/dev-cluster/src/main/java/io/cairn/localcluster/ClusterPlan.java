@@ -5,8 +5,10 @@ import io.cairn.process.ExitCode;
 import io.cairn.process.launch.Jvm;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Describes the {@link LocalCluster} to start.
@@ -14,6 +16,7 @@ import java.util.Map;
  * @param name the text with which the name of the cluster's directory begins
  * @param coordinators the ids of the coordinators
  * @param agents the ids of the agents
+ * @param pools the pool of each agent that is not in the default pool, by id
  * @param store the kind of blob store to create
  * @param storeAt the URI of an existing blob store to use instead, or an empty string
  * @param uploadBytesPerSecond the upload limit of each agent, by id; a missing entry or 0 means no
@@ -29,6 +32,7 @@ public record ClusterPlan(
     String name,
     List<String> coordinators,
     List<String> agents,
+    Map<String, String> pools,
     Store store,
     String storeAt,
     Map<String, Long> uploadBytesPerSecond,
@@ -79,6 +83,7 @@ public record ClusterPlan(
   public ClusterPlan {
     coordinators = List.copyOf(coordinators);
     agents = List.copyOf(agents);
+    pools = Map.copyOf(pools);
     uploadBytesPerSecond = Map.copyOf(uploadBytesPerSecond);
     agentJvm = List.copyOf(agentJvm);
   }
@@ -89,6 +94,7 @@ public record ClusterPlan(
         name,
         List.of("c1", "c2", "c3"),
         List.of("a1", "a2"),
+        Map.of(),
         store,
         "",
         Map.of(),
@@ -110,6 +116,7 @@ public record ClusterPlan(
         name,
         ids,
         agents,
+        pools,
         store,
         storeAt,
         uploadBytesPerSecond,
@@ -123,6 +130,26 @@ public record ClusterPlan(
   /** Returns a copy with these agents, slots and JVM options. */
   public ClusterPlan withAgents(List<String> ids, int slotsEach, List<String> jvm) {
     return with(ids, storeAt, uploadBytesPerSecond, slotsEach, jvm);
+  }
+
+  /** Returns a copy in which these agents form a pool. Those that the plan lacks are added. */
+  public ClusterPlan withPool(String pool, List<String> ids) {
+    List<String> all = Stream.concat(agents.stream(), ids.stream()).distinct().toList();
+    Map<String, String> named = new HashMap<>(pools);
+    ids.forEach(id -> named.put(id, pool));
+    return new ClusterPlan(
+        name,
+        coordinators,
+        all,
+        named,
+        store,
+        storeAt,
+        uploadBytesPerSecond,
+        slots,
+        agentJvm,
+        tls,
+        access,
+        keep);
   }
 
   /** Returns a copy whose agents have one more JVM option. */
@@ -145,7 +172,7 @@ public record ClusterPlan(
   private ClusterPlan with(
       List<String> ids, String uri, Map<String, Long> limits, int slotsEach, List<String> jvm) {
     return new ClusterPlan(
-        name, coordinators, ids, store, uri, limits, slotsEach, jvm, tls, access, keep);
+        name, coordinators, ids, pools, store, uri, limits, slotsEach, jvm, tls, access, keep);
   }
 
   /** Returns a copy that uses TLS, with a certificate authority of its own. */
@@ -166,6 +193,7 @@ public record ClusterPlan(
         name,
         coordinators,
         agents,
+        pools,
         store,
         storeAt,
         uploadBytesPerSecond,

@@ -217,6 +217,9 @@ public final class LocalCluster implements JobHandle.Cluster, Closeable {
     NodeConfigs.Worker self = Objects.requireNonNull(workers.get(id), () -> "no agent " + id);
     String yaml = NodeConfigs.agent(self, List.copyOf(members.values()), dataDir(id), store);
     yaml += NodeConfigs.hadoop(store, hadoop);
+    if (plan.pools().containsKey(id)) {
+      yaml += "pool: " + NodeConfigs.quoted(plan.pools().get(id)) + "\n";
+    }
     List<String> own = new ArrayList<>(plan.agentOptions());
     own.replaceAll(option -> option.replace("{agent}", id));
     own.add("-XX:-ExitOnOutOfMemoryError"); // bin/cairn also sets this option for agents.

@@ -7,6 +7,8 @@ import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.HostPort;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Describes a running local cluster: as text for the user, and as JSON for scripts. */
@@ -15,9 +17,11 @@ final class ClusterSummary {
 
   private final LocalCluster cluster;
   private final String coordinators;
+  private final Map<String, String> pools;
   private final boolean withJob;
 
-  ClusterSummary(LocalCluster cluster, boolean withJob) {
+  ClusterSummary(LocalCluster cluster, Map<String, String> pools, boolean withJob) {
+    this.pools = pools;
     this.withJob = withJob;
     this.cluster = cluster;
     this.coordinators =
@@ -32,7 +36,9 @@ final class ClusterSummary {
     lines.add("  dashboard  http://" + cluster.adminAddresses().get(0) + "/");
     lines.add("  store      " + cluster.store());
     lines.add("  directory  " + cluster.directory());
-    cluster.pids().forEach((name, pid) -> lines.add("  " + pad(name) + "pid " + pid));
+    cluster
+        .pids()
+        .forEach((name, pid) -> lines.add("  " + pad(name) + "pid " + pid + poolOf(name)));
     lines.add("");
     lines.add("export " + VARIABLE + "=" + coordinators);
     lines.add("");
@@ -73,11 +79,16 @@ final class ClusterSummary {
     ArrayNode admin = json.putArray("admin");
     cluster.adminAddresses().forEach(address -> admin.add(address.toString()));
     cluster.agents().forEach(json.putArray("agents")::add);
+    new TreeMap<>(pools).forEach(json.putObject("pools")::put);
     json.put("store", cluster.store());
     json.put("directory", cluster.directory().toString());
     ObjectNode pids = json.putObject("pids");
     cluster.pids().forEach(pids::put);
     return json.toPrettyString() + "\n";
+  }
+
+  private String poolOf(String name) {
+    return pools.containsKey(name) ? ", pool " + pools.get(name) : "";
   }
 
   private static String pad(String name) {

@@ -4,6 +4,7 @@ import io.cairn.admin.AdminException;
 import io.cairn.cli.CliException;
 import io.cairn.cli.demo.FlightDelaysJob;
 import io.cairn.cli.demo.InputFile;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import io.cairn.examples.flights.BadLinePolicy;
 import io.cairn.examples.flights.FlightsCsv;
 import io.cairn.examples.flights.FlightsCsvException;
@@ -17,10 +18,13 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -52,6 +56,9 @@ public final class DevCommand implements Callable<Integer> {
   /** The maximum number of slots that an agent's configuration allows. */
   private static final int MAX_SLOTS = 1_024;
 
+  /** The most agents of a pool. Each may take half a GiB of this machine's memory. */
+  private static final int MAX_POOL_AGENTS = 16;
+
   private static final long LOOK_MILLIS = 200;
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -78,9 +85,15 @@ public final class DevCommand implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "8",
       description =
-          "The slots of each of the two agents (default ${DEFAULT-VALUE}). A job survives"
-              + " the loss of an agent only if it fits on the other one.")
+          "The slots of each agent (default ${DEFAULT-VALUE}). A job survives"
+              + " the loss of an agent only if it fits on the others of its pool.")
   private int slots;
+
+  @Option(
+      names = "--pool",
+      paramLabel = "NAME[=AGENTS]",
+      description = "Also start a pool, by default with one agent. May be repeated.")
+  private List<String> pools = new ArrayList<>();
 
   @Option(names = "--no-job", description = "Start the cluster only.")
   private boolean noJob;
@@ -112,7 +125,7 @@ public final class DevCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
 
     try (LocalCluster cluster = LocalCluster.create(plan, out::println)) {
-      return serve(cluster, csv, out);
+      return serve(cluster, plan, csv, out);
     }
   }
 
@@ -123,10 +136,35 @@ public final class DevCommand implements Callable<Integer> {
           ExitCode.USAGE, "--slots should be 1 to " + MAX_SLOTS + ", but is " + slots);
     }
     ClusterPlan small = ClusterPlan.small("cairn-dev", store.made(), keep);
-    return store.of(small.withAgents(small.agents(), slots, small.agentJvm()));
+    ClusterPlan plan = small.withAgents(small.agents(), slots, small.agentJvm());
+    for (String pool : pools) {
+      plan = withPool(plan, pool);
+    }
+    return store.of(plan);
   }
 
-  private int serve(LocalCluster cluster, Path csv, PrintWriter out)
+  private static ClusterPlan withPool(ClusterPlan plan, String option) {
+    String[] parts = option.split("=", 2);
+    String count = parts.length == 1 ? "1" : parts[1];
+    int agents = count.matches("[0-9]{1,9}") ? Integer.parseInt(count) : 0;
+    if (agents < 1 || agents > MAX_POOL_AGENTS) {
+      throw new CliException(
+          ExitCode.USAGE,
+          "--pool %s: a pool should have 1 to %d agents".formatted(option, MAX_POOL_AGENTS));
+    }
+    if (parts[0].isEmpty()) {
+      throw new CliException(ExitCode.USAGE, "--pool needs a name, as in --pool payments=2");
+    }
+    int first = plan.agents().size() + 1;
+    List<String> ids = IntStream.range(first, first + agents).mapToObj(i -> "a" + i).toList();
+    try {
+      return plan.withPool(Pools.checked(parts[0]), ids);
+    } catch (IllegalArgumentException e) {
+      throw new CliException(ExitCode.USAGE, "--pool: " + e.getMessage(), e);
+    }
+  }
+
+  private int serve(LocalCluster cluster, ClusterPlan plan, Path csv, PrintWriter out)
       throws IOException, InterruptedException {
     try {
       cluster.start();
@@ -135,7 +173,7 @@ public final class DevCommand implements Callable<Integer> {
             Map.of("repeat", String.valueOf(ENDLESS), "ratePerSecond", String.valueOf(rate));
         FlightDelaysJob.submit(cluster, arguments, csv);
       }
-      ClusterSummary card = new ClusterSummary(cluster, !noJob);
+      ClusterSummary card = new ClusterSummary(cluster, plan.pools(), !noJob);
       if (file != null) {
         write(file, card.json());
       }

@@ -6,6 +6,7 @@ import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.launch.Launch;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ClusterSummaryTest {
@@ -13,7 +14,7 @@ class ClusterSummaryTest {
   void theEndOfAProcessIsToldWithTheCommandThatStartsItAgain() throws Exception {
     ClusterPlan plan = ClusterPlan.small("card", ClusterPlan.Store.FILE, false);
     try (LocalCluster cluster = LocalCluster.create(plan, line -> {})) {
-      ClusterSummary card = new ClusterSummary(cluster, false);
+      ClusterSummary card = new ClusterSummary(cluster, Map.of(), false);
       String config = cluster.directory() + "/config/";
       assertEquals(
           "a1 has ended; to start it again, in another terminal:\n  bin/cairn agent --config "
