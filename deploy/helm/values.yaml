@@ -83,7 +83,7 @@ coordinator:
   # Each probe takes Kubernetes' keys for its timing, such as failureThreshold, or "enabled: false".
   probes: {startup: {}, liveness: {}, readiness: {}}
 
-# The keys that the coordinators have too mean the same here.
+# The agents of the default pool. The keys that the coordinators have too mean the same here.
 agent:
   # A job moves without a restart only if it fits on the other agents, so keep one agent spare.
   # An upgrade that does not change this number keeps the one that "kubectl scale" has set.
@@ -118,6 +118,22 @@ agent:
   initContainers: []
   sidecars: []
   probes: {startup: {}, liveness: {}, readiness: {}}
+
+# Further pools of agents, by name. A job runs in one if it has the key "pool". A pool has two agents
+# unless it sets "replicas" or "autoscaled". It takes every other key of "agent" from there, and a
+# key that it sets replaces the whole value. Only pools have the first three keys of this example:
+#
+#   pools:
+#     payments:
+#       # An image that is built from Cairn's image of the same release.
+#       image: "registry.example/cairn-payments:{{ .Chart.AppVersion }}"
+#       # Secrets whose keys become environment variables. They override those of storeSecret.
+#       secrets: [payments-database]
+#       # An existing service account. By default, the chart creates one for each pool.
+#       serviceAccount: payments
+#       javaOptions: -Xmx6g -Duser.timezone=Europe/Berlin
+#       resources: {requests: {cpu: "4", memory: 12Gi}, limits: {memory: 12Gi}}
+pools: {}
 
 authority:
   # By default the chart creates a certificate authority, and keeps it. To bring your own, name a

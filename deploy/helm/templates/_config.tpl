@@ -42,6 +42,12 @@ certificates:
   agents:
     namespace: {{ quote .Release.Namespace }}
     serviceAccount: {{ $prefix }}agent
+    {{- /* With the pattern, a further pool does not change this file, and replaces no coordinator. */}}
+    {{- with include "cairn.pools" . | fromYamlArray | rest }}
+    {{- $accounts := list (printf "%spool-*" $prefix) }}
+    {{- range . }}{{ $accounts = append $accounts .serviceAccount }}{{ end }}
+    otherServiceAccounts: {{ compact $accounts | uniq | toJson }}
+    {{- end }}
     audience: {{ $name }}.{{ .Release.Namespace }}
     domains: {{ include "cairn.domains" (list . (printf "%sagent" $prefix)) | fromYamlArray | toJson }}
 {{- end -}}
@@ -50,9 +56,7 @@ certificates:
 {{ include "cairn.commonConfig" . }}
 data: {bind: "0.0.0.0:7401", advertisedHost: "${POD}.{{ include "cairn.prefix" . }}agent"}
 coordinators: {{ include "cairn.coordinators" (list . 7201) | fromYamlArray | toJson }}
-slots: {{ int .Values.agent.slots }}
 zone: ${ZONE}
-stopTimeoutSeconds: {{ int .Values.agent.stopTimeoutSeconds }}
 metrics: {bind: "0.0.0.0:7501"}
 # The metrics need no token, because a job could read any token that is sent to its agent.
 security: {openMetrics: true}
@@ -61,9 +65,14 @@ certificates:
   tokenFile: /join/token
 {{- end -}}
 
-{{/* A configuration file with the user's keys. The argument is a list of the root and a component. */}}
-{{- define "cairn.config" -}}
-{{- $root := first . -}}
-{{- $defaults := include (printf "cairn.%sDefaults" (last .)) $root | fromYaml -}}
-{{ mergeOverwrite $defaults (get $root.Values (last .)).config | toYaml }}
+{{/* The coordinators' configuration file, with the user's keys. */}}
+{{- define "cairn.coordinatorConfig" -}}
+{{ mergeOverwrite (include "cairn.coordinatorDefaults" . | fromYaml) .Values.coordinator.config | toYaml }}
+{{- end -}}
+
+{{/* The same for the agents of a pool. The argument is a list of the root and the pool. */}}
+{{- define "cairn.agentConfig" -}}
+{{- $own := last . -}}
+{{- $named := dict "slots" (int $own.slots) "stopTimeoutSeconds" (int $own.stopTimeoutSeconds) -}}
+{{ mergeOverwrite (include "cairn.agentDefaults" (first .) | fromYaml) $named $own.config (pick $own "pool") | toYaml }}
 {{- end -}}

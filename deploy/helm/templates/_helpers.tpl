@@ -116,10 +116,15 @@ terminationMessagePolicy: FallbackToLogsOnError
 
 {{/* What all containers of Cairn's image have in common. */}}
 {{- define "cairn.container" -}}
+{{ include "cairn.containerOf" (list . (include "cairn.image" .)) }}
+{{- end -}}
+
+{{/* The same for any image that contains Cairn. The argument is a list of the root and the image. */}}
+{{- define "cairn.containerOf" -}}
 name: cairn
-image: {{ include "cairn.image" . }}
-imagePullPolicy: {{ .Values.image.pullPolicy }}
-{{ include "cairn.restricted" . }}
+image: {{ last . }}
+imagePullPolicy: {{ (first .).Values.image.pullPolicy }}
+{{ include "cairn.restricted" (first .) }}
 {{- end -}}
 
 {{- define "cairn.storeEnvironment" -}}
@@ -167,20 +172,19 @@ probe therefore waits long for each answer, and kills only after ten minutes wit
 {{- end }}
 {{- end -}}
 
-{{/* How a component's pods are spread. The argument is a list of the root and the component. */}}
+{{/* How pods are spread. The argument is a list of their values and their label "app". */}}
 {{- define "cairn.spread" -}}
-{{- $root := first . -}}
-{{- $component := last . -}}
-{{- $selector := dict "matchLabels" (dict "app" (printf "%s-%s" $root.Release.Name $component)) -}}
+{{- $app := last . -}}
+{{- $selector := dict "matchLabels" (dict "app" $app) -}}
 topologySpreadConstraints:
-{{- range (get $root.Values $component).topologySpreadConstraints }}
+{{- range (first .).topologySpreadConstraints }}
   - {{ merge (deepCopy .) (hasKey . "labelSelector" | ternary dict (dict "labelSelector" $selector)) | toJson }}
 {{- else }}
 {{- range list "topology.kubernetes.io/zone" "kubernetes.io/hostname" }}
   - topologyKey: {{ . }}
     maxSkew: 1
     whenUnsatisfiable: ScheduleAnyway
-    labelSelector: {matchLabels: {app: {{ $root.Release.Name }}-{{ $component }}}}
+    labelSelector: {matchLabels: {app: {{ $app }}}}
 {{- end }}
 {{- end }}
 {{- end -}}

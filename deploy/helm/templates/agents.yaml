@@ -1,8 +1,10 @@
 {{- $prefix := include "cairn.prefix" . }}
-{{- $name := printf "%sagent" $prefix }}
-{{- $own := .Values.agent }}
-{{- $labels := include "cairn.labels" (list . "agent") }}
-{{- $config := include "cairn.config" (list . "agent") -}}
+{{- range $own := include "cairn.pools" . | fromYamlArray }}
+{{- with $ }}
+{{- $name := $own.name }}
+{{- $labels := include "cairn.agentLabels" (list . $own dict) }}
+{{- $config := include "cairn.agentConfig" (list . $own) }}
+---
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -10,6 +12,7 @@ metadata:
   labels: {{- $labels | nindent 4 }}
 data:
   agent.yaml: | {{- $config | nindent 4 }}
+{{- if not $own.serviceAccount }}
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -20,6 +23,9 @@ metadata:
   annotations: {{ toJson . }}
   {{- end }}
 automountServiceAccountToken: false
+{{- end }}
+{{- /* All pools share this Service, so their certificates name the same domain. */}}
+{{- if not $own.pool }}
 ---
 apiVersion: v1
 kind: Service
@@ -29,10 +35,11 @@ metadata:
 spec:
   clusterIP: None
   publishNotReadyAddresses: true # An agent that is stopping still exchanges records.
-  selector: {app: {{ .Release.Name }}-agent}
+  selector: {{ include "cairn.allAgents" . }}
   ports:
     - {name: data, port: 7401}
     - {name: metrics, port: 7501}
+{{- end }}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -42,7 +49,7 @@ metadata:
 spec:
   maxUnavailable: 1
   unhealthyPodEvictionPolicy: AlwaysAllow # An agent that cannot register must not block a node.
-  selector: {matchLabels: {app: {{ .Release.Name }}-agent}}
+  selector: {matchLabels: {app: {{ $own.app }}}}
 {{- /*
 If the field "replicas" disappears from a manifest, Kubernetes falls back to one pod. So once the
 chart has set the field, it goes on setting it, and the annotation records from which value. The
@@ -63,33 +70,33 @@ metadata:
   annotations: {cairn/replicas: {{ quote $wanted }}}
   {{- end }}
 spec:
-  serviceName: {{ $name }}
+  serviceName: {{ $prefix }}agent
   {{- if $sets }}
   replicas: {{ if $stays }}{{ int $live.spec.replicas }}{{ else }}{{ int $own.replicas }}{{ end }}
   {{- end }}
   podManagementPolicy: Parallel
   updateStrategy: {type: RollingUpdate}
   minReadySeconds: {{ int .Values.minReadySeconds }}
-  selector: {matchLabels: {app: {{ .Release.Name }}-agent}}
+  selector: {matchLabels: {app: {{ $own.app }}}}
   template:
     metadata:
-      labels: {{- include "cairn.labels" (list . "agent" $own.podLabels) | nindent 8 }}
+      labels: {{- include "cairn.agentLabels" (list . $own $own.podLabels) | nindent 8 }}
       annotations: {{- merge (dict "checksum/config" (sha256sum $config)) $own.podAnnotations | toYaml | nindent 8 }}
     spec:
-      serviceAccountName: {{ $name }}
+      serviceAccountName: {{ $own.serviceAccount | default $name | toYaml }}
       automountServiceAccountToken: false # Jobs run here.
       terminationGracePeriodSeconds: {{ int $own.stopTimeoutSeconds }}
       {{- include "cairn.pod" . | nindent 6 }}
-      {{- include "cairn.spread" (list . "agent") | nindent 6 }}
+      {{- include "cairn.spread" (list $own $own.app) | nindent 6 }}
       {{- with include "cairn.placement" (list . $own) }}{{ trim . | nindent 6 }}{{ end }}
       {{- with $own.initContainers }}
       initContainers: {{- toYaml . | nindent 8 }}
       {{- end }}
       containers:
         - args: [agent, --config, /etc/cairn/agent.yaml]
-          {{- include "cairn.container" . | nindent 10 }}
-          {{- with include "cairn.storeEnvironment" . }}
-          {{ . }}
+          {{- include "cairn.containerOf" (list . $own.image) | nindent 10 }}
+          {{- with prepend ($own.secrets | default list) .Values.storeSecret | compact }}
+          envFrom: [{{ range $i, $secret := . }}{{ if $i }}, {{ end }}{secretRef: {name: {{ toYaml $secret }}}}{{ end }}]
           {{- end }}
           env:
             - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
@@ -127,3 +134,5 @@ spec:
         {{- include "cairn.volumes" . | nindent 8 }}
         {{- with $own.volumes }}{{ toYaml . | nindent 8 }}{{ end }}
   {{- include "cairn.claim" $own | nindent 2 }}
+{{- end }}
+{{- end }}

@@ -2,7 +2,7 @@
 {{- $name := printf "%scoordinator" $prefix }}
 {{- $own := .Values.coordinator }}
 {{- $labels := include "cairn.labels" (list . "coordinator") }}
-{{- $config := include "cairn.config" (list . "coordinator") -}}
+{{- $config := include "cairn.coordinatorConfig" . -}}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -98,7 +98,7 @@ spec:
     spec:
       serviceAccountName: {{ $name }}
       {{- include "cairn.pod" . | nindent 6 }}
-      {{- include "cairn.spread" (list . "coordinator") | nindent 6 }}
+      {{- include "cairn.spread" (list $own (printf "%s-coordinator" .Release.Name)) | nindent 6 }}
       {{- with include "cairn.placement" (list . $own) }}{{ trim . | nindent 6 }}{{ end }}
       {{- with $own.initContainers }}
       initContainers: {{- toYaml . | nindent 8 }}

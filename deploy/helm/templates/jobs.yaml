@@ -6,8 +6,13 @@ runs even for an empty list, because the last job may just have been taken off.
 {{- $labels := include "cairn.labels" (list . "command") }}
 {{- $files := dict }}
 {{- $images := list }}
+{{- $pools := list "default" }}
+{{- range include "cairn.pools" . | fromYamlArray }}{{ $pools = append $pools (.pool | default (.config).pool) }}{{ end }}
 {{- range $name, $job := .Values.jobs }}
 {{- if $job }}
+{{- if not (has ($job.pool | default "default") $pools) }}
+{{- fail (printf "the job %s names the pool %s, which has no agents; add it under pools" $name $job.pool) }}
+{{- end }}
 {{- $file := merge (dict "name" $name) (omit (deepCopy $job) "image") }}
 {{- if $job.jar }}{{ $_ := set $file "jar" (tpl $job.jar $) }}{{ end }}
 {{- if $job.image }}
@@ -71,7 +76,10 @@ spec:
 {{- with $root := first . -}}
 {{- $prefix := include "cairn.prefix" . -}}
 {{- $own := .Values.commands -}}
-{{- $agents := .Values.agent.autoscaled | ternary 1 (int .Values.agent.replicas) -}}
+{{- $agents := 0 -}}
+{{- range include "cairn.pools" . | fromYamlArray -}}
+{{- $agents = add $agents (.autoscaled | ternary 1 (int .replicas)) -}}
+{{- end -}}
 {{- if eq (.Values.recoverFrom | default "" | trimSuffix "/") (include "cairn.store" . | trimSuffix "/") -}}
 {{- fail "recoverFrom is the same as store; give the new cluster a directory of its own" -}}
 {{- end -}}

@@ -9,7 +9,11 @@ metadata:
   name: {{ $prefix }}{{ $component }}
   labels: {{- include "cairn.monitoringLabels" (list $ $component) | nindent 4 }}
 spec:
+  {{- if eq $component "agent" }}
+  selector: {matchLabels: {{ include "cairn.allAgents" $ }}}
+  {{- else }}
   selector: {matchLabels: {app: {{ $.Release.Name }}-{{ $component }}}}
+  {{- end }}
   podMetricsEndpoints:
     - port: {{ $port }}
       scheme: https

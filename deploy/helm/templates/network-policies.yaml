@@ -1,7 +1,7 @@
 {{- if .Values.networkPolicy.enabled }}
 {{- $prefix := include "cairn.prefix" . }}
 {{- $coordinators := printf "{podSelector: {matchLabels: {app: %s-coordinator}}}" .Release.Name }}
-{{- $agents := printf "{podSelector: {matchLabels: {app: %s-agent}}}" .Release.Name -}}
+{{- $agents := printf "{podSelector: {matchLabels: %s}}" (include "cairn.allAgents" .) -}}
 # Outgoing traffic is not limited, because the store and the servers of jobs can be anywhere.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -27,7 +27,7 @@ metadata:
   name: {{ $prefix }}agent
   labels: {{- include "cairn.labels" (list . "agent") | nindent 4 }}
 spec:
-  podSelector: {matchLabels: {app: {{ .Release.Name }}-agent}}
+  podSelector: {matchLabels: {{ include "cairn.allAgents" . }}}
   policyTypes: [Ingress]
   ingress:
     # The leader connects to this port to find out whether an agent has died.

@@ -108,6 +108,7 @@ log:
 #  agents:
 #    namespace: cairn
 #    serviceAccount: agent
+#    otherServiceAccounts: ["pool-*"]
 #    audience: coordinator.cairn
 #    domains: [agent]
 #    apiServer: "kubernetes.default.svc:443"

@@ -22,9 +22,16 @@ final class KubernetesNode {
   static final Duration BOUND = Duration.ofMinutes(8);
 
   private final Path node;
+  private final String release;
   private Path directory;
 
   KubernetesNode(Path directory) {
+    this(directory, "cairn");
+  }
+
+  /** Creates a shell for a Helm release of this name, in the default namespace. */
+  KubernetesNode(Path directory, String release) {
+    this.release = release;
     String named = System.getenv("CAIRN_KUBERNETES_NODE");
     assertNotNull(named, "run this test by .ci/kubernetes, which starts the node");
     this.node = Path.of(named);
@@ -63,8 +70,8 @@ final class KubernetesNode {
    */
   void awaitRolledOut() throws IOException, InterruptedException {
     type(
-        "kubectl rollout status --timeout=7m statefulset/cairn-coordinator"
-            + " statefulset/cairn-agent");
+        "kubectl rollout status --timeout=7m statefulset/%1$s-coordinator statefulset/%1$s-agent"
+            .formatted(release));
   }
 
   /** Waits until a pod of this name is ready that is not the given one. */
@@ -94,7 +101,8 @@ final class KubernetesNode {
     String request = "/api/v1/" + path + " -f --retry 30 --retry-delay 1 --retry-all-errors";
     String token = " -H \"Authorization: Bearer $(cat admin.token)\"";
     return Answers.read(
-        attempt(curl("cairn-admin.default.svc.cluster.local", request + token)).requireSuccess(),
+        attempt(curl(release + "-admin.default.svc.cluster.local", request + token))
+            .requireSuccess(),
         type);
   }
 

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -189,6 +190,10 @@ class HelmChartTest {
         "cairn | agent: {podLabels: {app: mine}} | sets the label app itself",
         "cairn | ingress: {enabled: true} | set ingress.host",
         "cairn | recoverFrom: s3a://bucket/cairn/ | a directory of its own",
+        "cairn | pools: {default: {}} | describe the default pool",
+        "cairn | pools: {payments-and-billing: {}} | a shorter name",
+        "cairn | pools: {pay: {javaOpts: -Xmx1g}} | javaOpts",
+        "cairn | jobs: {revenue: {pool: pay}} | add it under pools",
         "cairn | enabled: false | condition of a dependency"
       })
   void whatCannotWorkIsRefused(String release, String values, String advice) {
@@ -282,5 +287,100 @@ class HelmChartTest {
                     value: 1
         """);
     Tool.named("promtool").run(scratch, "test", "rules", "test.yaml");
+  }
+
+  @Test
+  void aPoolHasItsOwnPodsAndTakesTheOtherValuesFromTheAgents() throws Exception {
+    Map<String, JsonNode> objects =
+        render(
+            """
+            storeSecret: store
+            agent: {replicas: 5, slots: 3, env: [{name: SHARED, value: all}], config: {zone: z}}
+            pools:
+              plain: {}
+              gone: null
+              pay:
+                image: pay:1
+                replicas: 1
+                resources: {limits: {memory: 9Gi}}
+                javaOptions: -Xmx5g
+                env: [{name: TZ, value: UTC}]
+                secrets: [database]
+                serviceAccount: ledger
+                config: {state: {memoryBytes: 4000000000}}
+            jobs: {revenue: {pool: pay}}
+            """);
+
+    JsonNode pay = objects.get("StatefulSet cairn-pool-pay").at("/spec/template/spec");
+    JsonNode container = pay.at("/containers/0");
+    assertEquals("pay:1", container.path("image").asText());
+    assertEquals(yaml("{limits: {memory: 9Gi}}"), container.path("resources"));
+    assertEquals(List.of("-Xmx5g", "UTC"), container.path("env").findValuesAsText("value"));
+    assertEquals(List.of("store", "database"), container.path("envFrom").findValuesAsText("name"));
+    assertEquals("ledger", pay.path("serviceAccountName").asText());
+    assertFalse(objects.containsKey("ServiceAccount cairn-pool-pay"));
+    JsonNode config = file(objects, "cairn-pool-pay");
+    assertEquals("pay", config.path("pool").asText());
+    assertEquals(3, config.path("slots").asInt());
+    assertEquals(yaml("{memoryBytes: 4000000000}"), config.path("state"));
+    assertEquals("pay", file(objects, "cairn-jobs").path("pool").asText());
+
+    JsonNode plain = objects.get("StatefulSet cairn-pool-plain");
+    assertEquals(
+        objects.get("StatefulSet cairn-agent").findValue("containers"),
+        plain.findValue("containers"));
+    assertEquals("cairn-pool-plain", plain.findValue("serviceAccountName").asText());
+    assertTrue(objects.containsKey("ServiceAccount cairn-pool-plain"));
+    assertEquals(
+        yaml("[cairn-pool-*, ledger]"),
+        file(objects, "cairn-coordinator").findValue("otherServiceAccounts"));
+    assertEquals(
+        yaml("{name: CAIRN_EXPECT_AGENTS, value: '8'}"),
+        objects.get("Job cairn-apply").findValue("env").get(1));
+    assertEquals(
+        List.of(
+            "NetworkPolicy cairn-agent",
+            "PodDisruptionBudget cairn-pool-plain",
+            "PodMonitor cairn-agent",
+            "Service cairn-agent",
+            "StatefulSet cairn-pool-plain"),
+        objects.keySet().stream().filter(name -> selects(objects.get(name), plain)).toList());
+    assertEquals(
+        objects.get("NetworkPolicy cairn-agent").at("/spec/podSelector"),
+        objects.get("NetworkPolicy cairn-coordinator").at("/spec/ingress/1/from/0/podSelector"));
+  }
+
+  @Test
+  void aFurtherPoolChangesNoObjectButTheHook() throws Exception {
+    Map<String, JsonNode> before = render("pools: {pay: {}}");
+    before.entrySet().removeAll(render("pools: {pay: {}, ads: {slots: 1}}").entrySet());
+
+    assertEquals(Set.of("ConfigMap cairn-jobs", "Job cairn-apply"), before.keySet());
+  }
+
+  @Test
+  void aPoolAcceptsEveryKeyOfTheAgents() throws IOException {
+    JsonNode schema = JSON.readTree(CHART.resolve("values.schema.json").toFile());
+    JsonNode pool = schema.at("/definitions/pool/properties");
+    schema
+        .at("/properties/agent/properties")
+        .fieldNames()
+        .forEachRemaining(key -> assertTrue(pool.has(key), key));
+  }
+
+  /** Returns the only file in a ConfigMap. */
+  private static JsonNode file(Map<String, JsonNode> objects, String name) {
+    return yaml(objects.get("ConfigMap " + name).path("data").elements().next().asText());
+  }
+
+  private static boolean selects(JsonNode object, JsonNode statefulSet) {
+    JsonNode spec = object.path("spec");
+    JsonNode selector = spec.path(spec.has("podSelector") ? "podSelector" : "selector");
+    JsonNode wanted = selector.has("matchLabels") ? selector.get("matchLabels") : selector;
+    return !wanted.isEmpty()
+        && statefulSet
+            .at("/spec/template/metadata/labels")
+            .properties()
+            .containsAll(wanted.properties());
   }
 }

@@ -63,11 +63,11 @@ public final class AgentCertificates {
                             + " audience "
                             + settings.audience(),
                         false));
-    if (!owner.user().equals(settings.user())) {
+    if (!settings.admits(owner.user())) {
       throw new RefusedException(
           "its token belongs to %s: run it as the service account %s"
               .formatted(owner.user(), settings.serviceAccount()),
-          owner.user().startsWith("system:serviceaccount:" + settings.namespace() + ":"));
+          owner.user().startsWith(settings.userPrefix()));
     }
     if (!owner.pod().equals(agent.value())) {
       throw new RefusedException(

@@ -91,7 +91,13 @@ class JoinRouteTest {
                 new AgentCertificates(
                     new Issuer(files.get(0), files.get(1), Duration.ofDays(1)),
                     new JoinSettings(
-                        "cairn", "agent", "coordinator.cairn", List.of("agent"), api, directory))),
+                        "cairn",
+                        "agent",
+                        List.of("pool-*", "ledger"),
+                        "coordinator.cairn",
+                        List.of("agent"),
+                        api,
+                        directory))),
             (agent, why) -> alarms.add(agent + ": " + why));
   }
 
@@ -138,6 +144,8 @@ class JoinRouteTest {
     "system:serviceaccount:cairn:agent, agent-1, coordinator.cairn, bound to the pod agent-1, 1",
     "system:serviceaccount:cairn:agent, '', coordinator.cairn, bound to no pod, 1",
     "system:serviceaccount:cairn:default, agent-0, coordinator.cairn, as the service account, 1",
+    "system:serviceaccount:cairn:ledger2, agent-0, coordinator.cairn, as the service account, 1",
+    "system:serviceaccount:other:pool-a, agent-0, coordinator.cairn, as the service account, 0",
     "system:serviceaccount:other:agent, agent-0, coordinator.cairn, as the service account, 0",
     "system:serviceaccount:cairn:agent, agent-0, vault, does not accept its token, 0"
   })
@@ -164,5 +172,13 @@ class JoinRouteTest {
       strings = {"", "[", "{}", "{\"agent\":\"A/..\"}", "{\"agent\":\"a\",\"publicKey\":\"AA\"}"})
   void aMalformedRequestIsRefused(String body) {
     assertThrows(ProblemException.class, () -> route.answer(body));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pool-payments", "ledger"})
+  void aPoolMayHaveAnAccountOfItsOwn(String account) {
+    assertEquals(
+        200,
+        join("system:serviceaccount:cairn:" + account, "agent-0", "coordinator.cairn").status());
   }
 }
