@@ -1453,6 +1453,7 @@ components:
         authenticated: {type: boolean, description: "Whether the name was authenticated"}
         name: {type: string}
         role: {type: string, enum: [viewer, operator, admin]}
+        pools: {type: array, items: {type: string}, description: "The pools to which the role is limited. Absent without a limit"}
     SavepointName: {type: string, pattern: "^[a-z0-9][a-z0-9-]{0,63}$"}
     Problem:
       type: object

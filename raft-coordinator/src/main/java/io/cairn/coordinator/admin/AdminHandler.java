@@ -1,6 +1,7 @@
 package io.cairn.coordinator.admin;
 
 import io.cairn.coordinator.admin.commands.JarReceiver;
+import io.cairn.coordinator.admin.commands.PoolGuard;
 import io.cairn.coordinator.admin.views.EventStream;
 import io.cairn.coordinator.health.Readiness;
 import io.cairn.coordinator.http.AccessControl;
@@ -71,6 +72,7 @@ final class AdminHandler extends Handler.Abstract {
    * @param meters the metrics that count the requests
    * @param audit the log that records the commands
    * @param auditQueue the lines of that log that have not been written yet
+   * @param pools the check of callers who are limited to pools
    */
   record Pages(
       TextPages texts,
@@ -78,7 +80,8 @@ final class AdminHandler extends Handler.Abstract {
       JoinRoute join,
       HttpMeters meters,
       AuditLog audit,
-      AuditQueue auditQueue) {}
+      AuditQueue auditQueue,
+      PoolGuard pools) {}
 
   AdminHandler(
       Routes routes,
@@ -207,7 +210,7 @@ final class AdminHandler extends Handler.Abstract {
     }
     if (!isCommand) {
       return read(request)
-          .thenCompose(body -> routes.answer(call(request, segments, body, caller)));
+          .thenCompose(body -> route(request, call(request, segments, body, caller)));
     }
     if (request.getMethod().equals("POST") && Routes.isUpload(segments)) {
       return audited(
@@ -216,7 +219,8 @@ final class AdminHandler extends Handler.Abstract {
               ? jars.receive(request, request.getLength())
               : jars.receive(request, request.getLength(), routes.libraryNaming()));
     }
-    return read(request).thenCompose(body -> command(call(request, segments, body, caller)));
+    return read(request)
+        .thenCompose(body -> command(request, call(request, segments, body, caller)));
   }
 
   private static Audience audience(Request request, List<String> segments, Caller caller) {
@@ -225,10 +229,31 @@ final class AdminHandler extends Handler.Abstract {
         : Audience.of(caller, query(request).containsKey(Audience.WITH_MARKS));
   }
 
-  private CompletableFuture<Reply> command(Call call) {
+  /** Lets the route answer, after the pools of a limited caller have been checked. */
+  private CompletableFuture<Reply> route(Request request, Call call) {
+    if (!call.caller().principal().grant().isLimited()) {
+      return routes.answer(call);
+    }
+    Object inOwnPools = request.getAttribute(AUDIENCE);
+    request.setAttribute(AUDIENCE, Audience.asViewer(call.caller()));
+    // Without a route, the answer is only an error.
+    Role needed = routes.roleFor(call.method(), call.segments()).orElse(Role.VIEWER);
+    return pages
+        .pools()
+        .admit(call, needed)
+        .thenCompose(
+            own -> {
+              if (own) {
+                request.setAttribute(AUDIENCE, inOwnPools);
+              }
+              return routes.answer(call);
+            });
+  }
+
+  private CompletableFuture<Reply> command(Request request, Call call) {
     try {
       AccessControl.requireJson(call);
-      return audited(call, routes.answer(call));
+      return audited(call, route(request, call));
     } catch (RuntimeException refused) {
       return audited(call, CompletableFuture.failedFuture(refused));
     }

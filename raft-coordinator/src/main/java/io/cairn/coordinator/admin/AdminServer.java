@@ -11,6 +11,7 @@ import io.cairn.coordinator.admin.commands.MemberCommands;
 import io.cairn.coordinator.admin.commands.Orphans;
 import io.cairn.coordinator.admin.commands.PlainSecretCheck;
 import io.cairn.coordinator.admin.commands.PlanCommands;
+import io.cairn.coordinator.admin.commands.PoolGuard;
 import io.cairn.coordinator.admin.commands.RestoreCommands;
 import io.cairn.coordinator.admin.commands.StateCommands;
 import io.cairn.coordinator.admin.commands.StorageUsage;
@@ -269,7 +270,8 @@ public final class AdminServer implements AutoCloseable {
         join,
         new HttpMeters(observation.metrics().registry()),
         new AuditLog(cluster.members().selfId(), cluster.replica()::leadership, audit::add),
-        audit);
+        audit,
+        new PoolGuard(cluster.replica(), readThreads));
   }
 
   /**

@@ -273,7 +273,12 @@ final class Routes {
 
   private static CompletableFuture<Reply> whoAmI(Call call) {
     Principal principal = call.caller().principal();
-    Identity view = new Identity(principal.isKnown(), principal.name(), principal.role().word());
+    Identity view =
+        new Identity(
+            principal.isKnown(),
+            principal.name(),
+            principal.role().word(),
+            principal.grant().pools());
     return CompletableFuture.completedFuture(Reply.ok(view));
   }
 

@@ -49,7 +49,7 @@ public final class Forwarding {
             .method(call.method(), BodyPublishers.ofString(call.body()));
     Principal principal = call.caller().principal();
     if (principal.isKnown()) {
-      request.header(Caller.PRINCIPAL, principal.name() + " " + principal.role().word());
+      request.header(Caller.PRINCIPAL, principal.name() + " " + principal.grant().word());
     }
     CompletableFuture<Reply> reply = send(leader, call.path(), request).thenCompose(this::reply);
     long number = numbers.incrementAndGet();

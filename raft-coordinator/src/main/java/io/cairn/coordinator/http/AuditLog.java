@@ -118,7 +118,7 @@ public final class AuditLog {
     Principal principal = call.caller().principal();
     if (principal.isKnown()) {
       line.put("who", principal.name());
-      line.put("role", principal.role().word());
+      line.put("role", principal.grant().word());
       if (!who.isEmpty() && !who.equals(principal.name())) {
         line.put("claimed", cut(who));
       }

@@ -30,6 +30,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -147,6 +148,11 @@ public final class Body {
    */
   public <R extends Record> R as(Class<R> type) {
     return read(own, type);
+  }
+
+  /** Returns one field if it is a text, and checks no other field. */
+  public Optional<String> text(String field) {
+    return Optional.ofNullable(own.path(field).textValue());
   }
 
   /** Checks that the command has no fields of its own, and returns this body. */

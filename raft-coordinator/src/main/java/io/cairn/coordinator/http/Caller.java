@@ -2,8 +2,8 @@ package io.cairn.coordinator.http;
 
 import io.cairn.process.HostPort;
 import io.cairn.process.VisibleText;
+import io.cairn.process.security.Grant;
 import io.cairn.process.security.Principal;
-import io.cairn.process.security.Role;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.regex.Matcher;
@@ -38,7 +38,7 @@ public record Caller(
   /** The header that names the coordinator that forwarded the request. */
   public static final String FORWARDED_BY = "Cairn-Forwarded-By";
 
-  private static final Pattern NAMED = Pattern.compile("(\\S+) ([a-z]+)");
+  private static final Pattern NAMED = Pattern.compile("(\\S+) (\\S+)");
   private static final int MAX_LENGTH = 255;
 
   /** Shortens long values, and escapes characters that are not printable ASCII. */
@@ -84,8 +84,8 @@ public record Caller(
     if (!matcher.matches() || !Principal.NAME.matcher(matcher.group(1)).matches()) {
       return coordinator;
     }
-    return Role.of(matcher.group(2))
-        .map(role -> Principal.person(matcher.group(1), role))
+    return Grant.parse(matcher.group(2))
+        .map(grant -> Principal.person(matcher.group(1), grant))
         .orElse(coordinator);
   }
 

@@ -13,12 +13,16 @@ import io.cairn.process.security.TokenList;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** The HTTP server with a person of each role, named as the role. */
 final class AccessFixture implements AutoCloseable {
   static final String SECRET = "coordinators-only-0123456789abcdefgh";
+
+  /** The token of "team", who is an admin in the pools "own" and "spare". */
+  final String limited = Token.create();
 
   final Path file;
   final AdminFixture admin;
@@ -37,6 +41,10 @@ final class AccessFixture implements AutoCloseable {
       tokens.put(role, token);
       list = list.with(new StoredToken(role.word(), role, Token.hash(token), ""));
     }
+    list =
+        list.with(
+            new StoredToken("team", Role.ADMIN, Token.hash(limited), "")
+                .limitedTo(List.of("own", "spare")));
     list.write(file);
     SecretFile secret = SecretFile.of(SharedSecret.of(SECRET));
     Authentication by = Authentication.by(TokenFile.open(file), secret, CertificateGrants.none());

@@ -202,7 +202,8 @@ class SchemaDecodingTest {
         new ForgottenName(
             "ended",
             job.id(),
-            new CommittedOutput("cluster-1", job.id(), new CheckpointId(1), true)),
+            new CommittedOutput("cluster-1", job.id(), new CheckpointId(1), true),
+            "payments"),
         job.withListOwner("ci"),
         new RequestLog.Answer(1, "key", new Outcome.Ignored("late")),
         new SnapshotRecords.Segments(List.of(), List.of(Samples.segment(1, 1, "lost"))),

@@ -87,7 +87,8 @@ final class JobApplyCommand implements Callable<Integer> {
       names = "--await-agents",
       paramLabel = "N",
       description =
-          "First wait, for up to --timeout, until the cluster is up and has N registered agents.")
+          "First wait, for up to --timeout, until the cluster is up and has N registered agents."
+              + " Each job also waits for an agent of its pool.")
   private int agents;
 
   @Option(
@@ -149,8 +150,12 @@ final class JobApplyCommand implements Callable<Integer> {
         going.add(file);
       }
     }
-    for (JobFile file : going) {
-      boolean unused = attempt(file.name(), () -> applyAndAdopt(jobs, file));
+    while (!going.isEmpty()) {
+      for (JobFile file :
+          List.copyOf(agents > 0 ? jobs.awaitAgents(going, this::progress) : going)) {
+        going.remove(file);
+        boolean unused = attempt(file.name(), () -> applyAndAdopt(jobs, file));
+      }
     }
     if (failures.size() == 1
         && wanted.size() == 1

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -79,6 +80,13 @@ public final class TokenCommand implements Runnable {
               description = "viewer, operator or admin.")
           Role role,
       @Option(
+              names = "--pool",
+              paramLabel = "POOL",
+              description =
+                  "Limit the role to this pool. Elsewhere, the token is a viewer's. May be"
+                      + " repeated.")
+          @Nullable List<String> pools,
+      @Option(
               names = "--file",
               paramLabel = "FILE",
               description = "The token file. It is created if it does not exist.")
@@ -97,7 +105,8 @@ public final class TokenCommand implements Runnable {
     try {
       stored =
           StoredToken.made(
-              name, role, token, Instant.now(), Optional.ofNullable(days).map(Duration::ofDays));
+                  name, role, token, Instant.now(), Optional.ofNullable(days).map(Duration::ofDays))
+              .limitedTo(pools == null ? List.of() : pools);
     } catch (IllegalArgumentException e) {
       throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     }
@@ -123,13 +132,16 @@ public final class TokenCommand implements Runnable {
   int list(@Mixin TokenFile of) {
     Path file = of.path();
     PrintWriter out = spec.commandLine().getOut();
-    out.println("%-24s %-9s %-9s %-20s  %s".formatted("NAME", "ROLE", "ID", "CREATED", "EXPIRES"));
-    for (StoredToken token : read(file).tokens()) {
+    List<StoredToken> tokens = read(file).tokens();
+    int roleWidth =
+        tokens.stream().mapToInt(token -> token.grant().word().length()).reduce(9, Math::max);
+    String row = "%-24s %-" + roleWidth + "s %-9s %-20s  %s";
+    out.println(row.formatted("NAME", "ROLE", "ID", "CREATED", "EXPIRES"));
+    for (StoredToken token : tokens) {
       out.println(
-          "%-24s %-9s %-9s %-20s  %s"
-              .formatted(
+          row.formatted(
                   token.name(),
-                  token.role().word(),
+                  token.grant().word(),
                   token.id(),
                   token.created(),
                   token.ends().map(Instant::toString).orElse("never"))

@@ -7,6 +7,8 @@ import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.SettingsInfo;
 import io.cairn.cli.CliException;
 import io.cairn.coordinator.checkpoint.setting.Setting;
+import io.cairn.coordinator.checkpoint.value.Pools;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.process.ExitCode;
 import io.cairn.process.config.ConfigException;
 import io.cairn.protocol.FormatLevel;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -99,7 +102,46 @@ public final class JobList {
         level = Math.max(level, setting.level());
       }
     }
-    return level;
+    boolean pools = files.stream().anyMatch(file -> !Pools.stored(file.job().pool()).isEmpty());
+    return pools ? Math.max(level, RuleLevel.POOLS) : level;
+  }
+
+  /**
+   * Waits until the pool of at least one of these jobs has a registered agent, and returns all such
+   * jobs. A pool that is still starting thus delays only its own jobs. After the timeout, or if the
+   * cluster gives no answer, this returns all jobs, so that each reports its own failure.
+   */
+  public List<JobFile> awaitAgents(List<JobFile> files, Consumer<String> progress)
+      throws InterruptedException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    try {
+      Map<String, String> pools = new HashMap<>();
+      for (JobFile file : files) {
+        JobInfo staying = file.job().pool().isEmpty() ? find(file.name()) : null;
+        pools.put(file.name(), Pools.checked(staying == null ? file.job().pool() : staying.pool()));
+      }
+      for (boolean first = true; System.nanoTime() - deadline < 0; first = false) {
+        Set<String> served =
+            client.cluster().agents().stream()
+                .filter(agent -> agent.state().equals("REGISTERED"))
+                .map(agent -> Pools.checked(agent.pool()))
+                .collect(Collectors.toSet());
+        List<JobFile> ready =
+            files.stream().filter(file -> served.contains(pools.get(file.name()))).toList();
+        if (!ready.isEmpty()) {
+          return ready;
+        }
+        if (first) {
+          progress.accept(
+              "waiting for an agent of the pool "
+                  + String.join(" or ", new TreeSet<>(pools.values())));
+        }
+        Thread.sleep(POLL_MILLIS);
+      }
+    } catch (AdminException e) {
+      progress.accept("the agents cannot be listed: " + e.getMessage());
+    }
+    return files;
   }
 
   /** Returns the newest job of a name, or null if there is none. */
@@ -131,7 +173,7 @@ public final class JobList {
       }
       SettingsInfo settings = client.job(job.id()).settings(1);
       if (listOf(settings) == list) {
-        whySkipped(settings)
+        whySkipped(job, settings)
             .ifPresentOrElse(
                 why -> skipped.computeIfAbsent(why, first -> new ArrayList<>()).add(job.name()),
                 () -> found.add(job));
@@ -142,14 +184,21 @@ public final class JobList {
     return found;
   }
 
-  private Optional<String> whySkipped(SettingsInfo settings) throws InterruptedException {
-    return otherOwner(settings)
-        .map(
-            owner ->
-                owner.isEmpty()
-                    ? "whose owner is unknown; if a job is yours, run 'cairn job stop JOB"
-                        + " --savepoint'"
-                    : "which " + owner + " has applied");
+  private Optional<String> whySkipped(JobInfo job, SettingsInfo settings)
+      throws InterruptedException {
+    Optional<String> other = otherOwner(settings);
+    if (other.isPresent()) {
+      return Optional.of(
+          other.get().isEmpty()
+              ? "whose owner is unknown; if a job is yours, run 'cairn job stop JOB --savepoint'"
+              : "which " + other.get() + " has applied");
+    }
+    // One name may have a token for each of its pools.
+    List<String> pools = settings.listOwner() == null ? List.of() : caller().pools();
+    String pool = Pools.checked(job.pool());
+    return pools.isEmpty() || pools.contains(pool)
+        ? Optional.empty()
+        : Optional.of("because your token is not for the pool " + pool);
   }
 
   /**

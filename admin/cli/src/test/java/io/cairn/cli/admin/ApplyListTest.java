@@ -237,6 +237,7 @@ class ApplyListTest {
           null  | true  | []          | 1 | count: stop with a savepoint
           "ada" | true  | []          | 0 | skips count, which ada has applied
           ""    | true  | []          | 0 | skips count, whose owner is unknown
+          "ci"  | true  | ["ads"]     | 0 | your token is not for the pool default
           """)
   void anEmptyListStopsOnlyTheCallersJobs(
       String owner, boolean authenticated, String pools, int stops, String words) {
@@ -313,5 +314,25 @@ class ApplyListTest {
     assertEquals(ExitCode.OK, apply("--prune", "--file=" + named.getParent()), said::toString);
 
     assertSaid("count: nothing to do");
+  }
+
+  @Test
+  void aPoolThatIsStillStartingDelaysOnlyItsOwnJobs() throws IOException {
+    api.record("GET /api/v1/jobs/name:ads", 404, "{\"code\":\"no-such-job\"}");
+    file("ads", "jar: job.jar\npool: late");
+    file("new", "jar: job.jar");
+    String without = cluster(14, "REGISTERED");
+    api.recordInTurn(
+        CLUSTER,
+        cluster(13, "REGISTERED"),
+        without,
+        without,
+        without,
+        without.replace("{\"state", "{\"pool\":\"late\",\"state"));
+
+    assertEquals(ExitCode.OK, apply("--await-agents=1"), said::toString);
+
+    assertSaid("the jobs need 14");
+    assertSaid("new: submit waiting for an agent of the pool late ads: submit");
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.cli.CairnMain;
 import io.cairn.process.ExitCode;
+import io.cairn.process.security.Grant;
 import io.cairn.process.security.Principal;
 import io.cairn.process.security.Role;
 import io.cairn.process.security.SecretFile;
@@ -17,9 +18,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 final class TokenCommandTest {
@@ -116,5 +120,41 @@ final class TokenCommandTest {
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
     assertEquals(ExitCode.USAGE, run("token", "secret", file.toString()).code());
     assertEquals(text, Files.readString(file));
+  }
+
+  @Test
+  void aTokenMayBeLimitedToPools() throws Exception {
+    Path file = directory.resolve("tokens");
+    String token =
+        run(
+                "token",
+                "create",
+                "ci",
+                "--role=operator",
+                "--pool=pay",
+                "--pool=ads",
+                "--file=" + file)
+            .out()
+            .strip();
+    run("token", "create", "ada", "--role=admin", "--file=" + file);
+
+    assertEquals(
+        Optional.of(Principal.person("ci", new Grant(Role.OPERATOR, List.of("ads", "pay")))),
+        TokenList.read(file).find(token, Instant.now()));
+    assertTrue(Files.readString(file).contains("\nci operator:ads,pay sha256:"));
+    assertTrue(run("token", "list", "--file=" + file).out().contains(" operator:ads,pay "));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ",", "pay,", "Pay", "*", "pay:ads"})
+  void aWrongPoolNeverGivesAnUnlimitedToken(String pool) throws Exception {
+    Ran made = run("token", "create", "ci", "--role=operator", "--pool", pool);
+    assertEquals(ExitCode.USAGE, made.code(), made.out());
+    assertTrue(made.err().contains("a pool's name should"), made.err());
+
+    Path file =
+        Files.writeString(
+            directory.resolve("tokens"), "ci operator:" + pool + " sha256:" + "0".repeat(64));
+    assertEquals(ExitCode.USAGE, run("token", "list", "--file=" + file).code());
   }
 }

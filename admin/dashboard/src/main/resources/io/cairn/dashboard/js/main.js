@@ -82,7 +82,7 @@ const toggleTheme = () => {
 const link = ([href, name, page]) => html`<a href=${href} aria-current=${shown.page === page ? 'page' : 'false'}>${name}</a>`;
 
 const who = () => (known().authenticated
-  ? html`<span class="who">${known().name} <span class="badge">${known().role}</span></span>${isLoggedIn() ? html`<button @click=${logOut}>Log out</button>` : ''}`
+  ? html`<span class="who">${known().name} <span class="badge">${known().role}${known().pools ? ` in ${known().pools.join(', ')}` : ''}</span></span>${isLoggedIn() ? html`<button @click=${logOut}>Log out</button>` : ''}`
   : '');
 
 /** The last known state of the cluster. It provides links to the other coordinators if this one is lost. */

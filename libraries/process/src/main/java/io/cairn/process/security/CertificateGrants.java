@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
@@ -20,8 +19,6 @@ public final class CertificateGrants {
   /** The configuration value that marks a subject as a coordinator. */
   public static final String COORDINATOR = "coordinator";
 
-  private static final Set<String> ROLE_NAMES = Set.of("viewer", "operator", "admin", COORDINATOR);
-
   private final Map<String, String> roles;
 
   private CertificateGrants(Map<String, String> roles) {
@@ -35,7 +32,7 @@ public final class CertificateGrants {
 
   /**
    * Creates the grants from a map of subjects to roles. A subject is written as in RFC 4514, such
-   * as {@code CN=ada,O=example}. The role is viewer, operator, admin or coordinator.
+   * as {@code CN=ada,O=example}. The role is a {@link Grant}, or coordinator.
    *
    * <p>A subject with {@code OU=coordinator} counts as a coordinator even if it is not listed.
    * Agents, which are the processes that run tasks, do not have to be listed either.
@@ -46,7 +43,7 @@ public final class CertificateGrants {
     Map<String, String> roles = new LinkedHashMap<>();
     bySubject.forEach(
         (subject, granted) -> {
-          if (!ROLE_NAMES.contains(granted)) {
+          if (!granted.equals(COORDINATOR) && Grant.parse(granted).isEmpty()) {
             throw new IllegalArgumentException(
                 "'"
                     + subject
@@ -75,7 +72,7 @@ public final class CertificateGrants {
     if (granted.isEmpty() && PeerName.COORDINATOR.equals(PeerName.of(subject).kind())) {
       return Optional.of(Principal.coordinator(name(subject)));
     }
-    return Role.of(granted).map(role -> Principal.person(name(subject), role));
+    return Grant.parse(granted).map(grant -> Principal.person(name(subject), grant));
   }
 
   /** Returns whether any subject has been granted the given role. */

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  * @param name the name shown in event logs and in the audit log. It is empty for {@link #ANYBODY}.
  * @param kind the kind of sender, which decides whether the sender may act on behalf of others
  */
-public record Principal(String name, Role role, Kind kind) {
+public record Principal(String name, Grant grant, Kind kind) {
 
   /**
    * The pattern for names of users and scripts. Matching names are safe to use in files, HTTP
@@ -17,7 +17,7 @@ public record Principal(String name, Role role, Kind kind) {
   public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
 
   /** The principal of every request while authentication is off. It has all permissions. */
-  public static final Principal ANYBODY = new Principal("", Role.ADMIN, Kind.ANYBODY);
+  public static final Principal ANYBODY = new Principal("", Grant.of(Role.ADMIN), Kind.ANYBODY);
 
   /** The kinds of principals. */
   public enum Kind {
@@ -33,7 +33,12 @@ public record Principal(String name, Role role, Kind kind) {
 
   /** Returns the principal of a user or a script. */
   public static Principal person(String name, Role role) {
-    return new Principal(name, role, Kind.PERSON);
+    return person(name, Grant.of(role));
+  }
+
+  /** Returns the principal of a user or a script whose role may be limited to pools. */
+  public static Principal person(String name, Grant grant) {
+    return new Principal(name, grant, Kind.PERSON);
   }
 
   /**
@@ -41,11 +46,16 @@ public record Principal(String name, Role role, Kind kind) {
    * only read access.
    */
   public static Principal coordinator(String name) {
-    return new Principal(name, Role.VIEWER, Kind.COORDINATOR);
+    return new Principal(name, Grant.of(Role.VIEWER), Kind.COORDINATOR);
   }
 
   /** Returns whether the sender's identity has been verified. */
   public boolean isKnown() {
     return kind != Kind.ANYBODY;
+  }
+
+  /** Returns the role, without regard to the pools in which it counts. */
+  public Role role() {
+    return grant.role();
   }
 }

@@ -7,20 +7,21 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of a token file, in the form {@code NAME ROLE sha256:HASH [CREATED[--ENDS]]}. CREATED is
- * the time at which the token was created, and ENDS is the time at which it expires. Release 0.2.0
- * can read a line with ENDS too, but it does not enforce the expiry time.
+ * One line of a token file, in the form {@code NAME ROLE[:POOLS] sha256:HASH [CREATED[--ENDS]]}.
+ * CREATED is the time at which the token was created, and ENDS is the time at which it expires.
+ * Release 0.2.0 can read a line with ENDS too, but it does not enforce the expiry time.
  *
  * @param hash the token's SHA-256 hash, as 64 hexadecimal digits
  * @param times the creation time in ISO 8601, optionally followed by two hyphens and the expiry
  *     time. It is empty if the line has no times.
  */
-public record StoredToken(String name, Role role, String hash, String times) {
+public record StoredToken(String name, Grant grant, String hash, String times) {
   private static final String UNTIL = "--";
   private static final String ALGORITHM = "sha256:";
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
@@ -45,6 +46,11 @@ public record StoredToken(String name, Role role, String hash, String times) {
     }
   }
 
+  /** Creates the entry of a token that is not limited to pools. */
+  public StoredToken(String name, Role role, String hash, String times) {
+    this(name, Grant.of(role), hash, times);
+  }
+
   /**
    * Returns the entry for a newly created token. The token expires after the duration {@code
    * valid}, or never if that duration is empty.
@@ -58,6 +64,11 @@ public record StoredToken(String name, Role role, String hash, String times) {
             .map(at -> UNTIL + at.truncatedTo(ChronoUnit.MINUTES).atOffset(ZoneOffset.UTC))
             .orElse("");
     return new StoredToken(name, role, Token.hash(token), made + end);
+  }
+
+  /** Returns a copy that counts only in these pools, or in all pools if the list is empty. */
+  public StoredToken limitedTo(List<String> pools) {
+    return new StoredToken(name, new Grant(grant.role(), pools), hash, times);
   }
 
   private static @Nullable Instant end(String times) {
@@ -92,16 +103,17 @@ public record StoredToken(String name, Role role, String hash, String times) {
     if (words.length < 3 || words.length > 4) {
       throw new IllegalArgumentException("should be NAME ROLE sha256:HASH [CREATED]");
     }
-    Optional<Role> role = Role.of(words[1]);
-    if (role.isEmpty()) {
-      throw new IllegalArgumentException("the second word should be viewer, operator or admin");
+    Optional<Grant> grant = Grant.parse(words[1]);
+    if (grant.isEmpty()) {
+      throw new IllegalArgumentException(
+          "the second word should be viewer, operator or admin, or ROLE:POOL,POOL");
     }
     if (!words[2].startsWith(ALGORITHM)) {
       throw new IllegalArgumentException("the third word should begin with " + ALGORITHM);
     }
     return new StoredToken(
         words[0],
-        role.get(),
+        grant.get(),
         words[2].substring(ALGORITHM.length()),
         words.length == 4 ? words[3] : "");
   }
@@ -113,7 +125,7 @@ public record StoredToken(String name, Role role, String hash, String times) {
 
   /** Returns this entry as a line for the token file. */
   public String line() {
-    String line = name + " " + role.word() + " " + ALGORITHM + hash;
+    String line = name + " " + grant.word() + " " + ALGORITHM + hash;
     return times.isEmpty() ? line : line + " " + times;
   }
 

@@ -154,6 +154,6 @@ public record TokenList(List<StoredToken> tokens) {
     }
     return Optional.ofNullable(found)
         .filter(token -> token.isValid(now))
-        .map(token -> Principal.person(token.name(), token.role()));
+        .map(token -> Principal.person(token.name(), token.grant()));
   }
 }

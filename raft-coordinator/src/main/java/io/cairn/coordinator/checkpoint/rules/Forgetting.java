@@ -6,6 +6,7 @@ import io.cairn.coordinator.checkpoint.state.ForgottenName;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.HashedMap;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -104,7 +105,12 @@ final class Forgetting {
     return history.output() == null && !hidesOthers
         ? state
         : state.withNames(
-            state.names().plus(name, new ForgottenName(name, last.id(), history.output())));
+            state
+                .names()
+                .plus(
+                    name,
+                    new ForgottenName(
+                        name, last.id(), history.output(), Pools.stored(last.pool()))));
   }
 
   /**
