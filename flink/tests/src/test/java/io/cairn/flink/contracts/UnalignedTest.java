@@ -35,12 +35,14 @@ import org.apache.flink.streaming.api.functions.source.legacy.SourceFunction;
 import org.apache.flink.streaming.api.watermark.Watermark;
 import org.apache.flink.util.Collector;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.interceptor.Context;
 
 /** Tests checkpoints whose barriers overtake the records before a slow operator. */
 @SuppressWarnings("serial")
+@Tag("slow")
 final class UnalignedTest {
   private static final Duration BOUND = Duration.ofMinutes(2);
   private static final int KEYS = 7;
