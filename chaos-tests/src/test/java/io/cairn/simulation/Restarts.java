@@ -101,8 +101,12 @@ final class Restarts {
     CheckpointState newest = job.checkpoint(job.newestCompleted());
     boolean newestIsRequested = newest != null && newest.kind() != CheckpointKind.PERIODIC;
     boolean takesStopBack = event instanceof Event.StopJob stop && stop.mode() == StopMode.CONTINUE;
+    // The sources have stopped for that cut, so the job restarts, which aborts older checkpoints
+    // too.
     boolean cutIsWithdrawn =
-        event instanceof VersionEvent.UpgradeWithdrawn && aborted.kind() == CheckpointKind.UPGRADE;
+        event instanceof VersionEvent.UpgradeWithdrawn
+            && !Rollbacks.hasSkippedIds(job)
+            && job.existing(job.counters().lastCheckpoint()).kind() == CheckpointKind.UPGRADE;
     boolean byPeople =
         switch (aborted.abort()) {
           case JOB_ENDED -> true;
