@@ -68,4 +68,19 @@ class SystemdFilesTest {
       assertTrue(text.lines().noneMatch(line -> line.startsWith("StateDirectory=")), text);
     }
   }
+
+  @Test
+  void aFurtherAgentDiffersFromTheFirstOnlyInItsFiles() throws IOException {
+    String defaults = "EnvironmentFile=-/etc/default/cairn-agent";
+    assertEquals(
+        settings("cairn-agent.service")
+            .replace("Cairn agent", "Cairn agent %i")
+            .replace("agent.yaml", "agent@%i.yaml")
+            .replace(defaults, defaults + "\n" + defaults + "@%i"),
+        settings("cairn-agent@.service"));
+  }
+
+  private static String settings(String unit) throws IOException {
+    return Files.readString(FILES.resolve(unit), UTF_8).replaceAll("(?m)^#.*\n", "");
+  }
 }

@@ -54,11 +54,13 @@ public final class SupervisorAdvice {
 
   private static String forSystemd(Alarm alarm) {
     String unit = alarm.kind() == AlarmKind.AGENT_LOST ? "cairn-agent" : "cairn-coordinator";
+    String other = alarm.kind() == AlarmKind.AGENT_LOST ? " (or cairn-agent@NAME)" : "";
     return alarm
         .next()
-        .replace(RESTART, "'systemctl restart " + unit + "' on its machine")
+        .replace(RESTART, "'systemctl restart " + unit + "'" + other + " on its machine")
         .replace(
-            START, "read 'journalctl -u %1$s' there, then 'systemctl start %1$s'".formatted(unit))
+            START,
+            "read 'journalctl -u %1$s' there, then 'systemctl start %1$s'".formatted(unit) + other)
         .replace(START_ALL, "'systemctl start cairn-coordinator' on the machine of each member")
         .replaceAll(RELOAD, "'systemctl restart' each process, unless it reads $1 from a file");
   }
@@ -72,14 +74,14 @@ public final class SupervisorAdvice {
         .replace(RESTART, look + "; delete the pod if it hangs")
         .replace(START, look)
         .replace(START_ALL, "'kubectl describe pods' says what the coordinators wait for")
-        .replace(MORE_AGENTS, "raise agent.replicas")
-        .replace(MORE_MEMORY, "raise the memory under agent.resources")
+        .replace(MORE_AGENTS, "raise agent.replicas, or those of its pool")
+        .replace(MORE_MEMORY, "raise the memory under agent.resources, or those of its pool")
         .replace(MAKE_ROOM, "make room with 'kubectl exec " + pod + "', or enlarge its claim")
         .replace(NEW_CERTIFICATE, "'kubectl logs " + pod + "' says why it has not renewed it")
         .replace(CHECK_DNS, "check the cluster's DNS, and that the pod exists; it may be healthy")
         .replace("stop it, and " + replace, "delete its claim and its pod")
         .replace(", or " + replace, "; docs/kubernetes.md#runbooks")
         .replaceAll(
-            RELOAD, "after changing the Secret, 'kubectl rollout restart' both StatefulSets");
+            RELOAD, "after changing the Secret, 'kubectl rollout restart' all StatefulSets");
   }
 }

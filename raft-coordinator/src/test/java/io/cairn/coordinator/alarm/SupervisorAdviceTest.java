@@ -22,7 +22,7 @@ final class SupervisorAdviceTest {
         "'systemctl restart cairn-coordinator' on its machine, or 'cairn member replace p-0'",
         fitted(Supervisor.SYSTEMD, AlarmKind.COORDINATOR, next));
     assertEquals(
-        "'systemctl restart cairn-agent' on its machine",
+        "'systemctl restart cairn-agent' (or cairn-agent@NAME) on its machine",
         fitted(Supervisor.SYSTEMD, AlarmKind.AGENT_LOST, SupervisorAdvice.RESTART));
     assertEquals(
         "'kubectl describe pod p-0' and 'kubectl logs p-0' say why; delete the pod if it"
