@@ -4,6 +4,7 @@ import io.cairn.agent.channel.ChannelBuffer;
 import io.cairn.agent.session.Dialer;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.Membership;
@@ -29,6 +30,7 @@ final class Cluster {
   private final Faults faults;
   private final Ailments ailments;
   private final Setup setup;
+  private final List<String> pools = new ArrayList<>(List.of(Pools.DEFAULT));
   private final Often often;
   private final CopyFaults copyFaults;
   private final Ledger ledger;
@@ -63,7 +65,9 @@ final class Cluster {
         });
     for (int i = 1; i <= setup.zones().size(); i++) {
       agents.put(
-          "a" + i, new SimAgent("a" + i, setup.zones().get(i - 1), setup.slots().get(i - 1), this));
+          "a" + i,
+          new SimAgent(
+              "a" + i, setup.zones().get(i - 1), Pools.DEFAULT, setup.slots().get(i - 1), this));
     }
   }
 
@@ -141,9 +145,29 @@ final class Cluster {
 
   /** Starts an agent that has room for all jobs. */
   void addLargeAgent() {
-    SimAgent agent = new SimAgent("a" + (agents.size() + 1), "", Setup.PLENTY, this);
+    pools.forEach(pool -> addAgent(pool, Setup.PLENTY).start());
+  }
+
+  /** Adds two small agents in another pool, before the cluster starts. */
+  void addSecondPool() {
+    pools.add(PoolMoves.SECOND);
+    for (int i = 0; i < 2; i++) {
+      addAgent(PoolMoves.SECOND, 2 + world.random.nextInt(4));
+    }
+  }
+
+  private SimAgent addAgent(String pool, int slots) {
+    SimAgent agent = new SimAgent("a" + (agents.size() + 1), "", pool, slots, this);
     agents.put(agent.id, agent);
-    agent.start();
+    return agent;
+  }
+
+  boolean hasPools() {
+    return pools.size() > 1;
+  }
+
+  String anyPool() {
+    return hasPools() ? pools.get(world.random.nextInt(pools.size())) : Pools.DEFAULT;
   }
 
   Collection<SimAgent> agents() {

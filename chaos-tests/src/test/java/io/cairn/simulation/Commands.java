@@ -83,6 +83,10 @@ final class Commands {
     if (job == null) {
       return;
     }
+    if (cluster.hasPools() && world.chance(0.3)) {
+      people.propose(PoolMoves.any(cluster, job, request()));
+      return;
+    }
     switch (world.random.nextInt(KINDS)) {
       case 0, 1, 2, 3 -> operations.touch(job);
       case 4, 5, 6 -> operations.rescale(job);

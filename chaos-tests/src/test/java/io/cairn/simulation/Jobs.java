@@ -66,6 +66,7 @@ final class Jobs {
                 world.chance(cluster.setup().hasScarceSlots() ? 0.75 : 0.4)
                     ? JobSettings.NEVER
                     : world.delay(0, 20));
+    policy = policy.withPool(cluster.anyPool());
     return world.chance(0.7)
         ? policy
         : policy

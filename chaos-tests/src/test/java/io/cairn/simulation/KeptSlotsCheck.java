@@ -21,13 +21,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks that slots belong to a job. A job that has run is owed its slots until an agent is lost or
- * drained: through restarts, for the rollback of a change, and for a change that has been accepted.
- * This check counts slots by itself, without the product's shares.
+ * Checks that the slots of one pool belong to a job. A job that has run is owed its slots until an
+ * agent is lost or drained: through restarts, for the rollback of a change, and for a change that
+ * has been accepted. This check counts slots by itself, without the product's shares.
  */
 @SuppressWarnings("ReferenceEquality") // values never change: the same one is an equal one
 final class KeptSlotsCheck {
   private final World world;
+  private final String pool;
 
   /** The slots that each job had when it last had no pending change. */
   private final Map<JobId, Integer> owed = new TreeMap<>();
@@ -35,7 +36,8 @@ final class KeptSlotsCheck {
   /** The jobs whose upgrade waits, because a job that has lost an agent got its slots. */
   private final Set<JobId> preempted = new TreeSet<>();
 
-  KeptSlotsCheck(World world) {
+  KeptSlotsCheck(World world, String pool) {
+    this.pool = pool;
     this.world = world;
   }
 
@@ -50,15 +52,15 @@ final class KeptSlotsCheck {
   }
 
   /** Returns the slots of the agents that may get tasks. */
-  static int capacity(ClusterState state) {
+  static int capacity(ClusterState state, String pool) {
     return state.agents().entries().values().stream()
-        .filter(AgentState::mayHostMore)
+        .filter(agent -> agent.mayHostMore() && PoolMoves.isIn(agent, pool))
         .mapToInt(AgentState::slots)
         .sum();
   }
 
   /** Returns the slots in which a job runs on the agents that may get tasks. */
-  static int inUse(ClusterState state, JobState job) {
+  static int inUse(ClusterState state, JobState job, String pool) {
     List<Placement> places = Slots.of(job);
     Graph graph = Graph.of(job.spec().graph());
     int slots = 0;
@@ -68,7 +70,8 @@ final class KeptSlotsCheck {
       boolean chained = graph.isSink(task) && place.equals(places.get(graph.inputs(task).get(0)));
       if (!chained
           && !place.equals(Placement.NOWHERE)
-          && state.agent(place.agent()).mayHostMore()) {
+          && state.agent(place.agent()).mayHostMore()
+          && PoolMoves.isIn(state.agent(place.agent()), pool)) {
         slots++;
       }
     }
@@ -82,7 +85,8 @@ final class KeptSlotsCheck {
     if (event instanceof Event.RescaleJob rescale && before.requests() != after.requests()) {
       rescaled(rescale, outcome, before);
     }
-    if (capacity(after) < capacity(before) || event instanceof AgentEvent.RegisterAgent) {
+    if (capacity(after, pool) < capacity(before, pool)
+        || event instanceof AgentEvent.RegisterAgent) {
       owed.keySet().removeIf(id -> !keepsItsAgents(before, after, after.job(id)));
     }
     int claimed = 0;
@@ -90,22 +94,23 @@ final class KeptSlotsCheck {
     int growth = 0;
     for (JobState job : after.jobs().values()) {
       int present = slotsOf(job.spec().graph());
-      if (job.status().isEnded()) {
+      boolean gone = job.status().isEnded() || !job.pool().equals(pool);
+      if (gone) {
         owed.remove(job.id());
       } else if (!isChanging(job) && (owed.containsKey(job.id()) || runs(after, job))) {
         owed.put(job.id(), present);
       }
-      int slots = Math.max(inUse(after, job), owed.getOrDefault(job.id(), 0));
+      int slots = Math.max(inUse(after, job, pool), owed.getOrDefault(job.id(), 0));
       claimed += slots;
-      anyDown |= !job.status().isEnded() && job.attempt() != null && !owed.containsKey(job.id());
+      anyDown |= !gone && job.attempt() != null && !owed.containsKey(job.id());
       if (!waits(job)) {
         preempted.remove(job.id());
       }
       boolean reserved = owed.containsKey(job.id()) && !preempted.contains(job.id());
       growth += reserved ? Math.max(0, targetOf(job) - slots) : 0;
     }
-    int capacity = capacity(after);
-    if (claimed + growth == capacity) {
+    int capacity = capacity(after, pool);
+    if (capacity > 0 && claimed + growth == capacity) {
       world.count("all slots are owed");
     }
     Violation.unless(
@@ -129,22 +134,23 @@ final class KeptSlotsCheck {
   }
 
   /** A job with a pending change may have been promised slots on the agent that has gone. */
-  private static boolean keepsItsAgents(ClusterState before, ClusterState after, JobState job) {
-    boolean sameCapacity = capacity(after) >= capacity(before);
+  private boolean keepsItsAgents(ClusterState before, ClusterState after, JobState job) {
+    boolean sameCapacity = capacity(after, pool) >= capacity(before, pool);
     return job != null
         && (sameCapacity
             || (!isChanging(job) && !isChanging(before.existing(job.id())) && runs(after, job)));
   }
 
-  private static boolean runs(ClusterState state, JobState job) {
-    return job.status() == JobStatus.RUNNING && inUse(state, job) == slotsOf(job.spec().graph());
+  private boolean runs(ClusterState state, JobState job) {
+    return job.status() == JobStatus.RUNNING
+        && inUse(state, job, pool) == slotsOf(job.spec().graph());
   }
 
   private static boolean waits(JobState job) {
     return job.versions().inProgress() != null && job.versions().inProgress().waiting();
   }
 
-  private static boolean isChanging(JobState job) {
+  static boolean isChanging(JobState job) {
     return job.scale().wish() != null
         || job.scale().unproven()
         || job.versions().inProgress() != null;
@@ -159,20 +165,22 @@ final class KeptSlotsCheck {
 
   /** A job that surely does not fit can always be made smaller. */
   private void rescaled(Event.RescaleJob event, Outcome outcome, ClusterState before) {
+    JobState job = before.job(event.job());
+    if (job == null || !job.pool().equals(pool)) {
+      return;
+    }
     if (outcome.isAccepted()) {
       world.count("rescale by " + event.who());
     }
-    JobState job = before.job(event.job());
-    if (job == null
-        || event.operators().size() < 3
+    if (event.operators().size() < 3
         || job.versions().starting() != null
         || !Slots.of(job).isEmpty()
         || (job.status() != JobStatus.SUBMITTED && job.status() != JobStatus.RESTARTING)) {
       return;
     }
-    int free = capacity(before);
+    int free = capacity(before, pool);
     for (JobState other : before.jobs().values()) {
-      free -= inUse(before, other);
+      free -= inUse(before, other, pool);
     }
     int present = slotsOf(job.spec().graph());
     if (present > free

@@ -13,6 +13,7 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import io.cairn.coordinator.replication.AppliedListener;
 import io.cairn.coordinator.replication.AppliedListener.Applied;
 import io.cairn.protocol.v1.CheckpointComplete;
@@ -36,7 +37,7 @@ final class Ledger {
   private final Transitions transitions;
   private final List<ClusterState> states = new ArrayList<>();
   private final NameCheck names;
-  private final KeptSlotsCheck slots;
+  private final List<KeptSlotsCheck> slots;
   private final Outputs outputs;
   private final UpgradeCheck upgrades;
   private final Set<String> snapshots = new HashSet<>();
@@ -54,7 +55,9 @@ final class Ledger {
     this.stored = new StoredFiles(files);
     this.transitions = new Transitions(world, faults, stored);
     this.names = new NameCheck(world);
-    this.slots = new KeptSlotsCheck(world);
+    this.slots =
+        List.of(
+            new KeptSlotsCheck(world, Pools.DEFAULT), new KeptSlotsCheck(world, PoolMoves.SECOND));
     this.outputs = new Outputs(world, names);
     this.upgrades = new UpgradeCheck(world, faults, cuts, outputs);
     states.add(state);
@@ -143,7 +146,10 @@ final class Ledger {
         continue;
       }
       names.observe(event, step.outcomes().get(0), current, next);
-      slots.observe(event, step.outcomes().get(0), current, next);
+      PoolMoves.observe(world, event, step.outcomes().get(0), current, next);
+      for (KeptSlotsCheck pool : slots) {
+        pool.observe(event, step.outcomes().get(0), current, next);
+      }
       transitions.observe(event, current, next);
       upgraded(event, current, next);
       finished(current, next);
@@ -158,7 +164,7 @@ final class Ledger {
   private void recovers(ClusterState before, ClusterState after) {
     if (before.oldLog() != null && after.oldLog() == null) {
       rewound = false;
-      slots.released();
+      slots.forEach(KeptSlotsCheck::released);
       RestoredLog.check(world, state, after);
       after.jobs().values().forEach(transitions::adopted);
       after.jobs().values().forEach(upgrades::adopted);

@@ -22,6 +22,8 @@ enum Often {
   GRAY,
   /** Users give every kind of command, for a longer time, and slots are scarce. */
   COMMANDS,
+  /** The same with a second pool, and with jobs that move between the pools and within them. */
+  POOLS,
   /** Users give every kind of command, and then all coordinators get a {@link RestoredLog}. */
   RESTORED_LOGS,
   /** Jobs are upgraded. Some runs are an {@link UpgradeDrill}. */

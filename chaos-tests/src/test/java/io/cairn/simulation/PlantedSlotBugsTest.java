@@ -34,4 +34,27 @@ class PlantedSlotBugsTest {
             CHAINS,
             MemberSubstitution.relaxed().method(named("equals")).stub().on(named("takesSlot"))));
   }
+
+  @Test
+  void aJobThatNeverRanIgnoresTheClaimOfAWaitingOne() throws Exception {
+    planted.mustBeFound(
+        Walk.POOLS,
+        "never ran, and takes slots",
+        Map.of(
+            "io.cairn.coordinator.checkpoint.rules.SlotShares",
+            MemberSubstitution.relaxed().method(named("claimant")).stub().on(named("aheadOf"))));
+  }
+
+  @Test
+  void anAgentThatServesEveryPool() throws Exception {
+    planted.mustBeFound(
+        Walk.POOLS,
+        "starts outside its pool",
+        Map.of(
+            "io.cairn.coordinator.checkpoint.state.AgentState",
+            MemberSubstitution.relaxed()
+                .method(named("equals"))
+                .replaceWithConstant(true)
+                .on(named("serves"))));
+  }
 }

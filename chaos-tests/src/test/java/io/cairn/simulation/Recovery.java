@@ -76,20 +76,28 @@ final class Recovery {
   }
 
   /**
-   * Returns whether the living agents have room for a job beside the jobs that run. A job with a
-   * range of parallelism must give way to one that waits, and so must a job that runs only in part.
+   * Returns whether the living agents of a job's pool have room for it beside the jobs that run. A
+   * job with a range of parallelism must give way to one that waits, and so must a job that runs
+   * only in part.
    */
   private boolean fits(JobState job) {
     ClusterState state = cluster.ledger().state();
     boolean waits = !job.status().hasLiveAttempt();
-    int free = KeptSlotsCheck.capacity(state);
+    int free = KeptSlotsCheck.capacity(state, job.pool());
     for (JobState other : jobs.known()) {
+      if (job.attempt() == null
+          && other.attempt() != null
+          && other.status() == JobStatus.RESTARTING
+          && other.pool().equals(job.pool())
+          && !fits(other)) {
+        return false; // That job keeps its claim.
+      }
       if (!other.id().equals(job.id()) && (!waits || other.status().hasLiveAttempt())) {
-        int inUse = KeptSlotsCheck.inUse(state, other);
+        int inUse = KeptSlotsCheck.inUse(state, other, job.pool());
         boolean givesWay =
             waits
                 && fewestSlots(other) < KeptSlotsCheck.slotsOf(other.spec().graph())
-                && !ScaleMoves.isOnDraining(state, other.attempt());
+                && !ScaleMoves.mustMove(state, other);
         free -= givesWay ? Math.min(inUse, fewestSlots(other)) : inUse;
       }
     }
@@ -125,10 +133,10 @@ final class Recovery {
       return "the end of its upgrade";
     }
     if (job.status() == JobStatus.RUNNING
-        && ScaleMoves.isOnDraining(cluster.ledger().state(), job.attempt())
+        && ScaleMoves.mustMove(cluster.ledger().state(), job)
         && fits(job)) {
       cluster.copyFaults().end();
-      return "no task on an agent that is drained";
+      return "no task on an agent that is drained or in another pool";
     }
     if (job.status() != JobStatus.RUNNING) {
       cluster.copyFaults().end();

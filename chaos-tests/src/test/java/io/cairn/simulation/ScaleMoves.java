@@ -153,13 +153,16 @@ final class ScaleMoves {
         waiting ? "waits for a cut" : "is not to be rescaled");
     AttemptState attempt = old.attempt();
     Violation.unless(
-        kind != CheckpointKind.RELOCATION || attempt.relocating() || isOnDraining(before, attempt),
+        kind != CheckpointKind.RELOCATION || attempt.relocating() || mustMove(before, old),
         "a %s of %s, which is where it may be",
         kind,
         job.id());
   }
 
-  static boolean isOnDraining(ClusterState state, AttemptState attempt) {
-    return attempt.placement().stream().anyMatch(place -> state.agent(place.agent()).isDraining());
+  static boolean mustMove(ClusterState state, JobState job) {
+    return !job.attempt().destination().isEmpty()
+        || job.attempt().placement().stream()
+            .map(place -> state.agent(place.agent()))
+            .anyMatch(agent -> agent.isDraining() || !PoolMoves.isIn(agent, job.pool()));
   }
 }

@@ -37,6 +37,7 @@ final class SimAgent {
 
   final String id;
   private final String zone;
+  private final String pool;
   final int slots;
   private final Cluster cluster;
   private final World world;
@@ -75,6 +76,7 @@ final class SimAgent {
               .setDataHost(id)
               .setDataPort(1)
               .setZone(zone)
+              .setPool(pool)
               .setSlots(slots)
               .setFormatLevel(FormatLevel.NEWEST)
               .build();
@@ -233,7 +235,8 @@ final class SimAgent {
     }
   }
 
-  SimAgent(String id, String zone, int slots, Cluster cluster) {
+  SimAgent(String id, String zone, String pool, int slots, Cluster cluster) {
+    this.pool = pool;
     this.slots = slots;
     this.id = id;
     this.zone = zone;

@@ -32,7 +32,9 @@ public final class Simulate {
           "restored-logs",
           Often.RESTORED_LOGS,
           "commands",
-          Often.COMMANDS);
+          Often.COMMANDS,
+          "pools",
+          Often.POOLS);
 
   private Simulate() {}
 
@@ -159,6 +161,7 @@ public final class Simulate {
           case GRAY -> GrayDrill.missed(summary.counts());
           case UPGRADES -> UpgradeCheck.missed(summary.counts());
           case RESTORED_LOGS -> RestoredLog.missed(summary.counts());
+          case POOLS -> PoolMoves.missed(summary.counts());
           case COMMANDS -> Commands.missed(summary.counts());
           case ROLLBACKS -> Rollbacks.missed(summary.counts());
           default -> Reached.missed(summary.counts());

@@ -14,7 +14,7 @@ public final class Simulation {
   /** In a run with many commands, jobs need the time to end and to be continued several times. */
   private static final long COMMANDS_UNTIL = 9_000 * World.MILLI;
 
-  /** One in so many seeds is such a run. */
+  /** One in so many seeds is such a run. A third of those have two pools. */
   private static final int COMMANDS_EVERY = 7;
 
   private static final long MILLIS_TO_RECOVER = 30_000;
@@ -52,10 +52,14 @@ public final class Simulation {
     }
     boolean commands = often == Often.NOTHING && plan == null && seed % COMMANDS_EVERY == 0;
     this.restoresLog = often == Often.RESTORED_LOGS;
-    Often kind = commands || restoresLog ? Often.COMMANDS : often;
+    boolean pools = often == Often.POOLS || (commands && seed / COMMANDS_EVERY % 3 == 0);
+    Often kind = commands || pools || restoresLog ? Often.COMMANDS : often;
     this.faultsUntil =
         kind == Often.COMMANDS || kind == Often.ROLLBACKS ? COMMANDS_UNTIL : FAULTS_UNTIL;
     this.cluster = new Cluster(world, 3, plan, kind);
+    if (pools) {
+      cluster.addSecondPool();
+    }
     this.script = new Script(cluster, plan == null ? faultsUntil : 0, kind);
     this.progress = new OutputProgress(cluster);
   }

@@ -109,7 +109,10 @@ final class Standbys {
     boolean room = false;
     boolean elsewhere = false;
     for (AgentState agent : state.agents().values()) {
-      if (!agent.id().equals(owner) && agent.mayHostMore() && surelyHasRoom(state, agent)) {
+      if (!agent.id().equals(owner)
+          && agent.mayHostMore()
+          && PoolMoves.isIn(agent, job.pool())
+          && surelyHasRoom(state, agent)) {
         room = true;
         elsewhere |= !cluster.agent(agent.id()).zoneOrHost().equals(zone);
       }
@@ -117,6 +120,9 @@ final class Standbys {
     if (standby.agent() == null) {
       world.count("standby MISSING");
       return room ? "a standby, for which there is room" : "";
+    }
+    if (!PoolMoves.isIn(state.agent(standby.agent()), job.pool())) {
+      return "a standby in its pool";
     }
     SimAgent agent = cluster.agent(standby.agent());
     boolean sameZone = agent.zoneOrHost().equals(zone);

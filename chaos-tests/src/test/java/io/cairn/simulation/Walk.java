@@ -12,6 +12,7 @@ public enum Walk {
   CLUSTER_WITH_DOUBLE_FAILURES(2_000, seed -> cluster(seed, Often.DOUBLE_FAILURES)),
   CLUSTER_WITH_BACKPRESSURE(2_000, seed -> cluster(seed, Often.BACKPRESSURE)),
   COMMANDS(2_000, seed -> cluster(seed, Often.COMMANDS)),
+  POOLS(500, seed -> cluster(seed, Often.POOLS)),
   DRILLS(200, seed -> cluster(seed, Often.DRILLS)),
   UPGRADES(1_000, seed -> cluster(seed, Often.UPGRADES)),
   ROLLBACKS(1_000, seed -> cluster(seed, Often.ROLLBACKS)),

@@ -70,6 +70,7 @@ final class Commands {
     add(actions, 4, onNewest(this::upgradeToGoodVersion));
     add(actions, 4, onNewest(this::upgradeToBadVersion));
     add(actions, 5, onNewest(this::rescale));
+    add(actions, 3, onNewest(this::changePool));
     add(actions, 3, onNewest(this::savepoint));
     add(actions, 2, onNewest(this::stopAndSubmit));
     add(actions, 2, onNewest(this::cancelAndSubmit));
@@ -329,6 +330,25 @@ final class Commands {
             .accepted();
     watch.savepoints().endDeletion(one, accepted);
     return accepted;
+  }
+
+  /** Only a small job fits the pool with one agent, so the job shrinks first. */
+  private void changePool(JobInfo job, Random unused) throws InterruptedException, IOException {
+    boolean leaves = job.pool().isEmpty();
+    if (leaves) {
+      rescale(job, 1, 1);
+      long deadline = System.nanoTime() + STOP_WAIT.toNanos();
+      while (Watch.isChanging(requests.read(client -> client.job(job.id()).info()))
+          && System.nanoTime() - deadline < 0) {
+        TimeUnit.MILLISECONDS.sleep(200);
+      }
+    }
+    move(job, leaves ? PoolCheck.APART : PoolCheck.DEFAULT);
+  }
+
+  void move(JobInfo job, String pool) throws InterruptedException, IOException {
+    watch.pools().aboutToMove(job);
+    send("move", job, pool, client -> client.moveToPool(pool));
   }
 
   private void drainAndUndrain(Random random) throws InterruptedException, IOException {

@@ -29,8 +29,9 @@ final class Findings {
     REFUSED("a name whose state is deleted does not continue"),
     HASHES("equal state hashes on all replicas"),
     SAVEPOINTS("savepoints stay, and can be read, until they are deleted"),
-    RUNS("a job that fits the living agents runs in the end"),
+    RUNS("a job that fits the living agents of its pool runs in the end"),
     SLOTS("a job keeps its slots while its agents live"),
+    POOLS("no task runs outside its pool"),
     COVERAGE("most kinds of command were accepted");
 
     private final String text;

@@ -30,8 +30,9 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * One run of the suite. Three agents have three slots each, and two names compete for them. One of
- * the two has enough state that its moves copy it first.
+ * One run of the suite. Three agents have three slots each, and two names compete for them. A
+ * fourth agent is a pool of its own, which the jobs move to and from. One of the two has enough
+ * state that its moves copy it first.
  *
  * <p>A round shuffles all {@linkplain Commands#ofOneRound actions} and some signals, and starts one
  * to three of them at a time. Then {@link RoundEnd} lets the cluster recover, and checks the
@@ -113,7 +114,8 @@ public final class OperationsRun {
     Path keep = Files.createDirectories(options.keep());
     ClusterPlan plan =
         ClusterPlan.small("cairn-operations", ClusterPlan.Store.FILE, false)
-            .withAgents(List.of("a1", "a2", "a3"), SLOTS_OF_AGENT, List.of());
+            .withAgents(List.of("a1", "a2", "a3"), SLOTS_OF_AGENT, List.of())
+            .withPool(PoolCheck.APART, List.of(PoolCheck.AGENT_APART));
     try (PrintWriter file =
             new PrintWriter(Files.newBufferedWriter(keep.resolve("commands.log")), true);
         LocalCluster cluster = LocalCluster.create(plan, new FrequentSnapshots(), progress)) {

@@ -69,12 +69,23 @@ final class RoundEnd {
         () -> {
           List<SlotCheck.AgentSample> agents = watch.agents();
           List<JobInfo> jobs = watch.jobs().stream().filter(job -> !job.hasEnded()).toList();
-          int slots = agents.stream().mapToInt(SlotCheck.AgentSample::slots).sum();
-          List<SlotCheck.JobSample> samples =
-              jobs.stream().map(job -> Watch.sampleOf(job, Set.of())).toList();
+
           return agents.stream().map(SlotCheck.AgentSample::id).sorted().toList().equals(living)
-              && SlotCheck.starving(samples, slots).isEmpty();
+              && PoolCheck.ALL.stream().noneMatch(pool -> starves(pool, agents, jobs));
         });
+  }
+
+  /** Only the pool's own agents and jobs can excuse a job that does not run. */
+  private static boolean starves(
+      String pool, List<SlotCheck.AgentSample> agents, List<JobInfo> jobs) {
+    int slots = Watch.in(pool, agents).stream().mapToInt(SlotCheck.AgentSample::slots).sum();
+    return !SlotCheck.starving(
+            jobs.stream()
+                .filter(job -> PoolCheck.of(job).equals(pool))
+                .map(job -> Watch.sampleOf(job, Set.of()))
+                .toList(),
+            slots)
+        .isEmpty();
   }
 
   /** Makes both names run and commit output, and then stops them with savepoints. */
@@ -92,6 +103,11 @@ final class RoundEnd {
           name.text() + " commits no output",
           POLL_MILLIS,
           () -> bothRun(random) && SinkFiles.finishedFiles(name.committed()).size() > files);
+      await(
+          Findings.Invariant.POOLS,
+          name.text() + " stays outside its pool",
+          POLL_MILLIS,
+          () -> PoolCheck.isAtHome(requests.read(client -> client.job(name.text()).info())));
     }
     await(
         Findings.Invariant.RUNS,
@@ -107,6 +123,8 @@ final class RoundEnd {
       Optional<JobInfo> job = watch.newest(name).filter(one -> !one.hasEnded());
       if (job.isEmpty()) {
         commands.submit(name, random);
+      } else if (job.get().waitsFor() != null && !job.get().pool().isEmpty()) {
+        commands.move(job.get(), PoolCheck.DEFAULT);
       } else if (job.get().waitsFor() != null && job.get().slots() > 2) {
         // The other job has at most 7 of the 9 slots, so the smallest size always fits.
         commands.set(job.get(), Map.of("minParallelism", 1L, "maxParallelism", 0L));

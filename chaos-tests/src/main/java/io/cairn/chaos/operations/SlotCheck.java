@@ -111,7 +111,10 @@ final class SlotCheck {
    */
   static List<JobSample> starving(List<JobSample> jobs, int livingSlots) {
     int free = livingSlots - taken(jobs);
+    // A job that never ran waits behind one that waits to run again.
+    boolean claimed = jobs.stream().anyMatch(job -> job.state().equals("RESTARTING"));
     return jobs.stream()
+        .filter(job -> !(claimed && job.state().equals("SUBMITTED")))
         .filter(job -> !job.state().equals("RUNNING"))
         .filter(job -> DEPLOYED.contains(job.state()) || job.fewestSlots() <= free)
         .toList();

@@ -24,7 +24,8 @@ final class Watch {
   private final Requests requests;
   private final Findings findings;
   private final Consumer<String> log;
-  private final SlotCheck slots;
+  private final Map<String, SlotCheck> slots = new HashMap<>();
+  private final PoolCheck pools;
   private final SavepointCheck savepoints = new SavepointCheck();
   private final List<JobName> names = new CopyOnWriteArrayList<>();
   private final Map<Long, String> summaries = new HashMap<>();
@@ -34,7 +35,11 @@ final class Watch {
     this.requests = requests;
     this.findings = findings;
     this.log = log;
-    this.slots = new SlotCheck(findings);
+    this.pools = new PoolCheck(findings);
+  }
+
+  PoolCheck pools() {
+    return pools;
   }
 
   SavepointCheck savepoints() {
@@ -91,14 +96,22 @@ final class Watch {
     List<SlotCheck.AgentSample> before = agents();
     List<JobInfo> jobs = jobs();
     List<SlotCheck.AgentSample> after = agents();
-    List<SlotCheck.JobSample> samples = new ArrayList<>();
-    for (JobInfo job : jobs) {
-      logChange(job);
-      if (!job.hasEnded()) {
-        samples.add(sampleOf(job, agentsOf(job)));
+    jobs.forEach(this::logChange);
+    for (String pool : PoolCheck.ALL) {
+      List<SlotCheck.JobSample> samples = new ArrayList<>();
+      for (JobInfo job : jobs) {
+        if (!job.hasEnded() && PoolCheck.of(job).equals(pool)) {
+          samples.add(sampleOf(job, agentsOf(job)));
+        }
       }
+      slots
+          .computeIfAbsent(pool, absent -> new SlotCheck(findings))
+          .sample(in(pool, before), samples, in(pool, after));
     }
-    slots.sample(before, samples, after);
+  }
+
+  static List<SlotCheck.AgentSample> in(String pool, List<SlotCheck.AgentSample> agents) {
+    return agents.stream().filter(agent -> PoolCheck.of(agent.id()).equals(pool)).toList();
   }
 
   static SlotCheck.JobSample sampleOf(JobInfo job, Set<String> agents) {
@@ -135,6 +148,7 @@ final class Watch {
     List<Long> attempt = List.of(job.id(), job.attempt());
     if (!agentsOfAttempts.containsKey(attempt)) {
       JobInfo whole = requests.read(client -> client.job(job.id()).info());
+      pools.attempt(whole);
       agentsOfAttempts.put(
           List.of(whole.id(), whole.attempt()),
           whole.placement().stream().map(JobInfo.Task::agent).collect(Collectors.toSet()));
