@@ -104,6 +104,10 @@ class SchemaDecodingTest {
       read(event);
     }
     decoder.snapshot(snapshot(ExclusionFormatTest.state()));
+    for (Event event : PoolFormatTest.events()) {
+      read(event);
+    }
+    decoder.snapshot(snapshot(PoolFormatTest.state()));
     for (Event event : KillFormatTest.events()) {
       read(event);
     }

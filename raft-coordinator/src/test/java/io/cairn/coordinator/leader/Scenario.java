@@ -227,6 +227,22 @@ public final class Scenario {
     copies(id, Map.of());
   }
 
+  /** Registers an agent of a pool, which then sends a heartbeat. */
+  void joinPool(String id, int slots, String pool) {
+    apply(
+        new AgentEvent.RegisterAgent(
+            new AgentId(id),
+            "nonce-" + id,
+            id + ".example",
+            1000,
+            slots,
+            SalvageWait.NONE,
+            "",
+            pool));
+    dead.remove(new AgentId(id));
+    copies(id, Map.of());
+  }
+
   void register(String id, int slots) {
     register(id, slots, "");
   }

@@ -31,11 +31,6 @@ public sealed interface AgentEvent extends Event {
       Text.name("zone", zone);
       pool = Pools.stored(pool);
     }
-
-    /** Returns the same registration for another pool. */
-    public RegisterAgent inPool(String other) {
-      return new RegisterAgent(agent, nonce, dataHost, dataPort, slots, salvage, zone, other);
-    }
   }
 
   /** An agent's process has been told to stop, and waits for its tasks to be moved away. */
