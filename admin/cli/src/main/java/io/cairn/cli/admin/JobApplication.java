@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -143,8 +144,10 @@ final class JobApplication {
     ObjectNode result = change.json().put("job", name).put("dryRun", options.dryRun());
     steps.say(List.of(name + ": " + headline(change.action(), old)));
     steps.say(change.lines());
-    if (old != null && old.job().beginsAgain() && change.action() == Action.RESCALE) {
-      steps.warn(List.of(StateLoss.warning(old.job(), "the rescale")), result);
+    if (old != null
+        && old.job().beginsAgain()
+        && Set.of(Action.RESCALE, Action.MOVE).contains(change.action())) {
+      steps.warn(List.of(StateLoss.warning(old.job(), "the " + change.action().word())), result);
     }
     boolean newCode = change.action() == Action.SUBMIT || change.action() == Action.UPGRADE;
     try {

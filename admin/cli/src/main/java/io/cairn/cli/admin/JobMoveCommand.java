@@ -3,8 +3,10 @@ package io.cairn.cli.admin;
 import io.cairn.admin.JobClient;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.client.AdminOptions;
+import io.cairn.cli.client.Confirmation;
 import io.cairn.cli.client.PoolName;
 import io.cairn.cli.wanted.Deployments;
+import io.cairn.coordinator.checkpoint.value.Pools;
 import io.cairn.process.ExitCode;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -28,6 +30,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true)
 final class JobMoveCommand implements Callable<Integer> {
   @Mixin private AdminOptions admin = new AdminOptions();
+  @Mixin private Confirmation confirmation = new Confirmation();
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(index = "0", paramLabel = "JOB", description = "The job's name or id.")
@@ -50,6 +53,9 @@ final class JobMoveCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     JobInfo before = admin.askJob(job, JobClient::info);
+    if (!Pools.checked(before.pool()).equals(pool)) {
+      StateLoss.announce(spec, confirmation, "the move", List.of(before));
+    }
     admin.ask(client -> client.job(before.id()).moveToPool(pool));
     JobInfo moved =
         admin.ask(

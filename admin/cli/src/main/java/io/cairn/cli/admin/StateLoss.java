@@ -9,7 +9,7 @@ import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Tells the user beforehand that a move makes jobs without checkpoints begin again. */
-final class StateLoss {
+public final class StateLoss {
   private StateLoss() {}
 
   /**
@@ -18,7 +18,7 @@ final class StateLoss {
    *
    * @param move what the command is about to do, such as "the rescale"
    */
-  static void announce(
+  public static void announce(
       CommandSpec spec, Confirmation confirmation, String move, List<JobInfo> jobs) {
     List<String> warnings =
         jobs.stream().filter(StateLoss::threatens).map(job -> warning(job, move)).toList();

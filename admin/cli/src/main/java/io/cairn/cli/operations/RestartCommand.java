@@ -3,8 +3,11 @@ package io.cairn.cli.operations;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.AdminClient;
 import io.cairn.cli.CliException;
+import io.cairn.cli.admin.StateLoss;
 import io.cairn.cli.client.AdminOptions;
+import io.cairn.cli.client.Confirmation;
 import io.cairn.process.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -43,6 +46,7 @@ import picocli.CommandLine.Spec;
     },
     mixinStandardHelpOptions = true)
 public final class RestartCommand implements Callable<Integer> {
+  @Mixin private Confirmation confirmation = new Confirmation();
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private AdminOptions admin = new AdminOptions();
 
@@ -69,6 +73,7 @@ public final class RestartCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    StateLoss.announce(spec, confirmation, "the restart", admin.ask(AdminClient::jobs));
     PrintWriter err = spec.commandLine().getErr();
     Consumer<String> notes =
         line -> {

@@ -202,6 +202,7 @@ const agentsView = (agents) => html`<section class="card">
     ['since', (a) => when(a.since), 'wide-only'],
     ['address', (a) => html`<span class="mono">${a.host}:${a.port}</span>`, 'wide-only'],
     ...(agents.some((a) => a.zone) ? [['zone', (a) => a.zone ?? '']] : []),
+    ...(agents.some((a) => a.pool) ? [['pool', (a) => a.pool ?? 'default']] : []),
     ['slots used', slots],
     ...(agents.some(isExcluded) ? [['excluded because', exclusions, 'reason']] : []),
     ['', drain],

@@ -14,6 +14,7 @@ const PAUSE_MILLIS = 500;
 const EMPTY = { jar: '', sha256: '', uploaded: 0, classes: [], plan: null, failure: '', busy: '', values: {} };
 
 let form = EMPTY;
+let pool = '';
 let timer = 0;
 let turn = 0;
 
@@ -32,12 +33,15 @@ const nameOf = (entryClass) => entryClass.slice(entryClass.lastIndexOf('.') + 1)
 /** Parses a job's arguments from lines of the form `KEY=VALUE`. */
 const argumentsOf = (text = '') => Object.fromEntries(text.split('\n').map((line) => line.trim()).filter((line) => line.includes('=')).map((line) => [line.slice(0, line.indexOf('=')).trim(), line.slice(line.indexOf('=') + 1).trim()]));
 
+/** Names the pool only if there is one, because coordinators before 0.6.0 know no pools. */
+const inPool = () => (pool ? { pool } : {});
+
 const plan = async () => {
   const mine = ++turn;
   if (!form.values.entryClass) return;
   set({ busy: 'An agent is evaluating the job’s definition …', failure: '' });
   try {
-    const answer = await command('POST', 'plans', { jarSha256: form.sha256, entryClass: form.values.entryClass, arguments: argumentsOf(form.values.arguments) }, PLAN_MILLIS);
+    const answer = await command('POST', 'plans', { ...inPool(), jarSha256: form.sha256, entryClass: form.values.entryClass, arguments: argumentsOf(form.values.arguments) }, PLAN_MILLIS);
     if (mine === turn) set({ plan: answer.graph, busy: '' });
   } catch (failure) {
     if (mine === turn) set({ plan: null, failure: failure.message, busy: '' });
@@ -51,7 +55,7 @@ const take = async (file) => {
   try {
     const sha256 = await storeJar(file, (uploaded) => set({ uploaded }));
     set({ sha256, uploaded: 1, busy: 'An agent is listing the jobs in the jar …' });
-    const { entryClasses } = await command('POST', 'plans', { jarSha256: sha256 }, PLAN_MILLIS);
+    const { entryClasses } = await command('POST', 'plans', { ...inPool(), jarSha256: sha256 }, PLAN_MILLIS);
     const entryClass = entryClasses[0] ?? '';
     set({ classes: entryClasses, busy: '', failure: entryClass ? '' : 'no class of this jar implements io.cairn.api.Job', values: { entryClass, name: nameOf(entryClass), interval: '10', standbys: '0', start: STARTS[0], parallelism: '', arguments: '' } });
     plan();
@@ -62,6 +66,7 @@ const take = async (file) => {
 
 const typed = (event) => {
   const { name, value } = event.target;
+  if (name === 'pool') pool = value.trim();
   if (name === 'jar' || form.values[name] === value) return;
   const values = { ...form.values, [name]: value };
   if (name === 'entryClass') values.name = nameOf(value);
@@ -88,6 +93,7 @@ const submit = async (event) => {
       jarSha256: form.sha256,
       arguments: argumentsOf(form.values.arguments),
       graph: wanted(),
+      ...inPool(),
       // Coordinators before 0.4.0 refuse standbyCopies, and one of them may still be the leader.
       policy: { intervalMillis: Math.round(Number(form.values.interval) * 1000), ...(form.values.standbys === '1' ? { standbyCopies: 1 } : {}) },
       ...(form.values.start === STARTS[0] ? {} : { restore: { [form.values.start]: true } }),
@@ -104,6 +110,7 @@ const line = () => {
   const { entryClass, name, interval, standbys, start, parallelism, arguments: text } = form.values;
   return shellLine([
     'job', 'submit', form.jar, '--class', entryClass, '--name', name,
+    ...(pool ? ['--pool', pool] : []),
     ...(parallelism ? ['--parallelism', parallelism] : []),
     ...(interval === '10' ? [] : ['--interval', String(Math.round(Number(interval) * 1000))]),
     ...(standbys === '1' ? ['--standby-copies', '1'] : []),
@@ -140,6 +147,7 @@ export const view = () => html`
   ${crumbs(html`<a href="#/">Jobs</a> / new`)}
   <h1>Submit a job</h1>
   ${may('operator') ? html`<form class="card submit" @submit=${submit} @input=${typed} @change=${typed}>
+    <label class="field"><span>Pool, whose agents load the jar (optional)</span><input name="pool" .value=${pool}></label>
     ${jarView()}
     ${form.classes.length ? fields() : ''}
     <p class="quiet" role="status">${form.busy}</p>
