@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
+import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -105,6 +106,19 @@ class BeginsAgainTest {
     upgrade(cancelled, MARKED, FIRST);
     cancelled.then(new Event.StopJob("stop", new JobId(1), StopMode.CANCEL));
     assertTrue(continued(cancelled).beginsAgain());
+  }
+
+  @Test
+  void aVersionThatReturnsToItsSavepointKeepsThatState() {
+    Scenario scenario = running(MARKED);
+    scenario.then(new Event.StopJob("stop", new JobId(1), StopMode.SAVEPOINT, "last", "ada"));
+    cut(scenario, CheckpointKind.FINAL_SAVEPOINT);
+    JobSpec next = Samples.withJar(withInterval(KEEPING, 1_000), '2');
+    scenario.then(new Event.SubmitJob("next", next, RestoreWish.continuing(List.of())));
+    scenario.then(new VersionEvent.ReturnToCut("back", new JobId(2), 1, "ada"));
+    JobSpec back = scenario.state().existing(new JobId(2)).spec();
+    assertTrue(back.hasCodeOf(MARKED));
+    assertFalse(back.graph().beginsAgain());
   }
 
   private static JobGraph continued(Scenario scenario) {

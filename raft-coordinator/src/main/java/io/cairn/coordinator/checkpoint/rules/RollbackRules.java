@@ -113,7 +113,8 @@ public final class RollbackRules {
     boolean usual = event.timeoutMillis() == 0;
     UpgradeRequest request =
         new UpgradeRequest(
-            version.spec().withPolicy(job.spec().policy()),
+            WithoutCheckpoints.fitted(state, version.spec(), origin)
+                .withPolicy(job.spec().policy()),
             List.of(),
             new TreeMap<>(),
             usual ? UpgradeRequest.DEFAULT_RETURN_TIMEOUT_MILLIS : event.timeoutMillis(),
