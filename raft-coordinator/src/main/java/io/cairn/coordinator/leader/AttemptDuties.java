@@ -54,8 +54,8 @@ final class AttemptDuties {
         || !plan.isDue(RestartPause.dueElapsedMillis(plan.view(), job))) {
       return;
     }
-    if (plan.memory().underWay().contains(ActionKey.of(ActionKey.Kind.START, job.id()))) {
-      return; // placing a large job takes a while, and the result would not be used
+    if (plan.startingPools().contains(job.pool())) {
+      return; // The jobs of a pool start one by one, because each must know where the others run.
     }
     if (plan.shares().missingToStart(job) > 0) {
       return;
@@ -65,19 +65,22 @@ final class AttemptDuties {
       return;
     }
     (plan.suspects().all().contains(job.id())
-            ? placeApart(plan, job, kept)
+            ? plan.suspects().place(job, agents -> place(plan.view(), job, agents, kept))
             : place(plan.view(), job, plan.view().available(job), kept))
         .filter(placement -> !held || hasNewCopy(plan.view(), job, placement))
-        .ifPresent(
-            placement ->
-                plan.offer(
-                    new Action.Propose(
-                        ActionKey.of(ActionKey.Kind.START, job.id()),
-                        held
-                            ? new Event.RestartJob(
-                                "copy-" + job.id() + "-" + job.attemptNumber(), job.id(), "cairn")
-                            : new Event.StartAttempt(
-                                job.id(), job.attemptNumber(), job.newestCompleted(), placement))));
+        .ifPresent(placement -> start(plan, job, placement));
+  }
+
+  private static void start(Plan.Builder plan, JobState job, List<Placement> placement) {
+    Event event =
+        job.status() == JobStatus.HELD
+            ? new Event.RestartJob(
+                "copy-" + job.id() + "-" + job.attemptNumber(), job.id(), "cairn")
+            : new Event.StartAttempt(
+                job.id(), job.attemptNumber(), job.newestCompleted(), placement);
+    if (plan.offer(new Action.Propose(ActionKey.of(ActionKey.Kind.START, job.id()), event))) {
+      plan.startingPools().add(job.pool());
+    }
   }
 
   /**
@@ -96,16 +99,6 @@ final class AttemptDuties {
               new JobHeld(job.id(), job.attemptNumber(), evidence.get())));
     }
     return evidence.isPresent();
-  }
-
-  /** Places one suspect at a time, because each must know where the others run. */
-  private static Optional<List<Placement>> placeApart(
-      Plan.Builder plan, JobState job, boolean kept) {
-    Suspects suspects = plan.suspects();
-    return suspects.all().stream()
-            .anyMatch(id -> plan.isBegun(ActionKey.of(ActionKey.Kind.START, id)))
-        ? Optional.empty()
-        : suspects.place(job, agents -> place(plan.view(), job, agents, kept));
   }
 
   /**

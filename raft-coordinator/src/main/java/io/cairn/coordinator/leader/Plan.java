@@ -1,8 +1,11 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.rules.SlotShares;
+import io.cairn.coordinator.checkpoint.state.JobState;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +29,7 @@ record Plan(List<Action> actions, long wakeInMillis) {
     private final List<Action> actions = new ArrayList<>();
     private long wakeInMillis = MAX_WAKE_MILLIS;
     private @Nullable SlotShares shares;
+    private @Nullable Set<String> starting;
     private final Suspects suspects;
 
     Builder(LeaderView view, LeaderMemory memory) {
@@ -44,6 +48,22 @@ record Plan(List<Action> actions, long wakeInMillis) {
         shares = SlotShares.of(view.state());
       }
       return shares;
+    }
+
+    /**
+     * Returns the pools in which the start of an attempt is under way. The caller adds a pool when
+     * it offers such a start.
+     */
+    Set<String> startingPools() {
+      if (starting == null) {
+        starting = new HashSet<>();
+        for (JobState job : view.state().jobs().values()) {
+          if (memory.underWay().contains(ActionKey.of(ActionKey.Kind.START, job.id()))) {
+            starting.add(job.pool());
+          }
+        }
+      }
+      return starting;
     }
 
     /** Returns the jobs that may have killed agents. */

@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
  * together use the fewest slots, and among those to the least loaded zone. The chains of a
  * {@linkplain TaskGroups group} stay together if one agent has enough slots for them.
  *
- * <p>Once other jobs use every agent, a job with fewer chains than there are agents puts its chains
- * together in pairs. The agents then still differ by at most two slots, and the loss or restart of
- * one agent disturbs half as many jobs.
+ * <p>Once other jobs use two slots on every agent, a job with fewer chains than there are agents
+ * puts its chains together in pairs. The agents then still differ by at most two slots, and the
+ * loss or restart of one agent disturbs half as many jobs.
  */
 final class TaskPlacement {
   private final JobGraph graph;
@@ -101,7 +101,7 @@ final class TaskPlacement {
     this.places = new Placement[graph.taskCount()];
     this.pairs =
         chains.count() < rooms.size()
-            && rooms.values().stream().allMatch(room -> room.ofOthers > 0);
+            && rooms.values().stream().allMatch(room -> room.ofOthers >= 2);
     this.share = pairs ? 2 : shareOf(chains.count());
   }
 

@@ -115,6 +115,17 @@ class PoolsTest {
   }
 
   @Test
+  void jobsThatAreDueTogetherDoNotChooseTheSameAgents() {
+    List<String> agents = List.of("r1", "r2", "r3", "r4");
+    agents.forEach(id -> assertEquals(JobStatus.SUBMITTED, submit("for-" + id, "red").status()));
+    agents.forEach(id -> scenario.joinPool(id, 16, "red"));
+    for (int turn = 0; turn < agents.size(); turn++) {
+      scenario.start();
+    }
+    agents.forEach(id -> assertEquals(2, Slots.used(scenario.state).get(new AgentId(id))));
+  }
+
+  @Test
   void aJobThatHasLostAnAgentComesBeforeThoseOfItsPoolThatNeverRan() {
     scenario.joinPool("r1", 2, "red");
     scenario.lose("a1");
