@@ -63,8 +63,16 @@ class KeptSlotsTest {
   }
 
   @Test
-  void aJobWhoseAgentReturnsDoesNotTakeItsSlotsFromTheirNewOwner() {
+  void aJobThatDoesNotFitWithoutItsAgentKeepsItsClaimAgainstANewJob() {
     SeveralJobs cluster = SeveralJobs.withAgents(2, 2).run(SHOP, "a1", "a2").lose("a2");
+
+    cluster.submit(OTHER).start("other", "a1").refused("reserved for other jobs");
+    cluster.join("a2", 2).run("shop", "a1", "a2");
+  }
+
+  @Test
+  void atLevel13AJobWhoseAgentReturnsDoesNotTakeItsSlotsFromTheirNewOwner() {
+    SeveralJobs cluster = SeveralJobs.atLevel(13, 2, 2).run(SHOP, "a1", "a2").lose("a2");
     cluster.run(OTHER, "a1").fail("other").join("a2", 2);
 
     cluster.start("shop", "a1", "a2").refused("a1 has 0 free slots");
