@@ -185,7 +185,7 @@ class TappedTasksTest {
 
   @Test
   void aSourceShowsItsRecordsWithTheirTimestamps() {
-    for (TapSample sample : sample("numbers", 3, any -> true)) {
+    for (TapSample sample : sample("numbers", 3, TapSample::hasJson)) {
       assertEquals(Long.parseLong(sample.getJson()) * 10, sample.getTimestampMillis());
     }
   }
@@ -203,7 +203,7 @@ class TappedTasksTest {
 
   @Test
   void aSinkShowsWhatItReceives() {
-    assertTrue(sample("texts", 1, any -> true).get(0).getJson().matches("\"cell \\d+\""));
+    assertTrue(sample("texts", 1, TapSample::hasJson).get(0).getJson().matches("\"cell \\d+\""));
   }
 
   @Test

@@ -57,6 +57,9 @@ public final class ScriptedCoordinator implements AutoCloseable {
 
   public volatile int stuckTasks;
 
+  /** How long the agent is asked to wait for an answer at least. */
+  volatile int patienceMillis;
+
   /** How many have come. */
   public final AtomicInteger heartbeats = new AtomicInteger();
 
@@ -167,6 +170,7 @@ public final class ScriptedCoordinator implements AutoCloseable {
           }
           connection.send(
               CoordinatorMessage.newBuilder()
+                  .setPatienceMillis(patienceMillis)
                   .setHeartbeatReply(
                       HeartbeatReply.newBuilder()
                           .setTerm(term)
@@ -200,6 +204,7 @@ public final class ScriptedCoordinator implements AutoCloseable {
         case LEADS -> {
           connection.send(
               answer
+                  .setPatienceMillis(patienceMillis)
                   .setWelcome(
                       Welcome.newBuilder()
                           .setTerm(term)

@@ -105,6 +105,8 @@ class SessionClientTest {
               case 2 -> throw new IllegalStateException("planted");
               default -> List.of(line);
             };
+    // On a busy machine, collecting so many lines takes longer than the shortest timeout.
+    one.patienceMillis = 60_000;
     one.lead(3, () -> {});
 
     await(() -> one.heartbeats.get() >= 3);
