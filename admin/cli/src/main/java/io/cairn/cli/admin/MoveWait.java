@@ -37,7 +37,8 @@ public record MoveWait(AdminClient client, int seconds, Consumer<String> notes) 
       if (watch.isOverdue(move == null ? 0 : move.missingBytes())) {
         throw new CliException(
             ExitCode.FAILED,
-            "the move of %s has made no progress for %d s; the cluster goes on, see 'cairn job show %1$s'"
+            ("the move of %s has made no progress for %d s; the cluster goes on,"
+                    + " see 'cairn job show %1$s'")
                 .formatted(job.name(), seconds));
       }
       if (move != null && move.missingBytes() > 0) {
