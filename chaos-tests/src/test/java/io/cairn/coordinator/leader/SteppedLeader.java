@@ -46,7 +46,9 @@ public final class SteppedLeader implements ReplicatedState {
     apply(List.of(new Event.Bootstrap("cluster-1"), new MemberEvent.LeaderStarted(1, "c1")));
     apply(List.of(new MemberEvent.FormatRaised(FormatLevel.NEWEST)));
     apply(
-        List.of(new AgentEvent.RegisterAgent(AGENT, "nonce", "127.0.0.1", 1, 64, SalvageWait.NONE, "", "")));
+        List.of(
+            new AgentEvent.RegisterAgent(
+                AGENT, "nonce", "127.0.0.1", 1, 64, SalvageWait.NONE, "", "")));
   }
 
   /** Lets time pass, and does what the leader then decides. No file is written or deleted. */

@@ -19,6 +19,7 @@ import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.Pools;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.http.GraphInfos;
 import io.cairn.coordinator.http.Json;
@@ -143,6 +144,18 @@ class OpenApiTest {
   }
 
   @Test
+  void poolsAreAsDescribed() throws Exception {
+    long job = admin.run(1);
+    admin.replica.applyAsOther(List.of(new MemberEvent.FormatRaised(RuleLevel.POOLS)));
+    valid("get", "/pools", admin.get("pools"));
+    AdminFixture.Answer refused =
+        admin.post(
+            "jobs/" + job + "/move", "{\"requestId\":\"m\",\"who\":\"ada\",\"pool\":\"red\"}");
+    valid("post", "/jobs/{job}/move", refused);
+    assertTrue(refused.text().contains("no agent is in the pool red"), refused.text());
+  }
+
+  @Test
   void realAnswersAreAsDescribed() throws Exception {
     long job = admin.run(2);
     admin.post("jobs/flights/checkpoints", "{\"requestId\":\"k1\"}");
@@ -173,7 +186,7 @@ class OpenApiTest {
     valid("get", "/whoami", admin.get("whoami"));
     valid("get", "/cluster", admin.get("cluster"));
     valid("get", "/agents", admin.get("agents"));
-    valid("get", "/pools", admin.get("pools"));
+
     valid("post", "/agents/{agent}/drain", byPerson("agents/a1/drain"));
     valid("get", "/agents", admin.get("agents"));
     valid("post", "/agents/{agent}/undrain", byPerson("agents/a1/undrain"));
@@ -195,10 +208,7 @@ class OpenApiTest {
     valid("post", "/jobs/{job}/bad-records", admin.post("jobs/1/bad-records", skip));
     valid("get", "/jobs/{job}/bad-records", admin.get("jobs/1/bad-records"));
     valid("post", "/jobs/{job}/restart", byPerson("jobs/1/restart"));
-    valid(
-        "post",
-        "/jobs/{job}/move",
-        admin.post("jobs/1/move", "{\"requestId\":\"m\",\"who\":\"ada\",\"pool\":\"default\"}"));
+
     valid(
         "post",
         "/jobs/{job}/rescale",

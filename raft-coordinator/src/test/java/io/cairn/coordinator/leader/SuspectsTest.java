@@ -281,7 +281,8 @@ final class SuspectsTest {
     second();
     assertEquals(1, scenario.state.kills().size());
     scenario.apply(
-        new AgentEvent.RegisterAgent(place.agent(), "nonce-0", "a1", 1, slots, SalvageWait.NONE, "", ""));
+        new AgentEvent.RegisterAgent(
+            place.agent(), "nonce-0", "a1", 1, slots, SalvageWait.NONE, "", ""));
     second();
     assertEquals(List.of(), scenario.state.kills());
     assertEquals(List.of(), kills.in(scenario.state));

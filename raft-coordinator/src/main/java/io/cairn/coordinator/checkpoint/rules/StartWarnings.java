@@ -73,7 +73,8 @@ public final class StartWarnings {
         && !last.pool().equals(Pools.DEFAULT)
         && started.pool().equals(Pools.DEFAULT)) {
       warnings.add(
-          "%s ran in the pool %s, and this job is in the default pool; to change that, run 'cairn job move %s %2$s'"
+          ("%s ran in the pool %s, and this job is in the default pool; to change that,"
+                  + " run 'cairn job move %s %2$s'")
               .formatted(last.id(), last.pool(), history.name()));
     }
     return warnings;
