@@ -81,9 +81,9 @@ public interface ParameterStore {
 
   /**
    * Lets a new state of panes take back the same changes of its type as an earlier one. Both are
-   * declared.
+   * declared. A store that records no such changes does nothing.
    */
-  void inheritChanges(String state, String earlier);
+  default void inheritChanges(String state, String earlier) {}
 
   /** Runs a visitor for the first keys of a declared value state, each as the current key. */
   void sampleKeys(String state, int most, Runnable visitor);

@@ -205,6 +205,12 @@ public final class SchemaHistory {
   }
 
   /** Does the same as {@link #evolve} for the keys of an operator, which keep their bytes. */
+  public Evolved evolveKeys(DeclaredType type, boolean keepsVersions)
+      throws SchemaMismatchException {
+    return evolveKeys(type, keepsVersions, false);
+  }
+
+  /** Declares the type of the keys, in an upgrade or in a rollback. */
   public Evolved evolveKeys(DeclaredType type, boolean keepsVersions, boolean rollback)
       throws SchemaMismatchException {
     return change(type, keepsVersions, rollback, true);
