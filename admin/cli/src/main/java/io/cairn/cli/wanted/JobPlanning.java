@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,9 +49,11 @@ public final class JobPlanning {
     GraphInfo graph =
         new WantedParallelism(wanted.operators(), unreadParallelism(version), rescaled)
             .applyTo(graphs.of(version));
+    SortedMap<String, Long> settings =
+        Deployments.settingsFor(client, wanted.entryClass(), wanted.settings());
     return old == null
-        ? JobChange.first(version, graph, wanted.settings())
-        : JobChange.from(old, version, graph, wanted.settings(), rescaled, dropsState);
+        ? JobChange.first(version, graph, settings)
+        : JobChange.from(old, version, graph, settings, rescaled, dropsState);
   }
 
   private JobVersion upload() throws IOException, InterruptedException {

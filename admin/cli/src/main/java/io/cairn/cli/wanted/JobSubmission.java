@@ -156,7 +156,15 @@ public record JobSubmission(
         new JobCode(
             client.uploadJar(jar).sha256(), entryClass, arguments, needed.refs(), policy.pool());
 
-    return post(client, new JobRequest(name, code, graph, policy.settings(), restore), needed);
+    return post(
+        client,
+        new JobRequest(
+            name,
+            code,
+            graph,
+            Deployments.settingsFor(client, entryClass, policy.settings()),
+            restore),
+        needed);
   }
 
   private static Accepted.Job post(AdminClient client, JobRequest request, LibraryJars needed)
