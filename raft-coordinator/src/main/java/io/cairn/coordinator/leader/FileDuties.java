@@ -60,9 +60,13 @@ final class FileDuties {
         checkpoints.add(checkpoint.id());
       }
     }
+    // Pending metadata must not outlive its segments, because a restored log would adopt it.
+    boolean writing =
+        job.discardable().stream()
+            .anyMatch(old -> isUnderWay(plan, ActionKey.Kind.WRITE_PENDING, job, old.id()));
     List<SegmentPath> segments = new ArrayList<>();
     for (SegmentPath segment : job.files().condemned().all()) {
-      if (segments.size() == MAX_SEGMENTS_AT_ONCE) {
+      if (writing || segments.size() == MAX_SEGMENTS_AT_ONCE) {
         break;
       }
       segments.add(segment);

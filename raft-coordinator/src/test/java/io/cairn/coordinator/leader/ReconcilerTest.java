@@ -227,8 +227,8 @@ final class ReconcilerTest {
     assertEquals(List.of(ONE), delete.checkpoints());
     assertEquals(3, delete.segments().size());
     s.memory = s.memory.begun(ActionKey.of(Kind.WRITE_PENDING, Scenario.JOB, ONE));
-    delete = (Action.Delete) s.plan().actions().get(0);
-    assertEquals(List.of(), delete.checkpoints());
+    assertEquals(List.of(), s.plan().actions(), "the metadata must not outlive its segments");
+    s.memory = LeaderMemory.EMPTY;
     s.apply(new Event.FilesDeleted(Scenario.JOB, delete.segments(), List.of(ONE)));
     assertEquals(List.of(), s.plan().actions());
   }
