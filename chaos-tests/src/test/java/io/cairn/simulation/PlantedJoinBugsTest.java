@@ -1,5 +1,6 @@
 package io.cairn.simulation;
 
+import static net.bytebuddy.matcher.ElementMatchers.nameContains;
 import static net.bytebuddy.matcher.ElementMatchers.named;
 
 import java.util.Map;
@@ -20,11 +21,11 @@ class PlantedJoinBugsTest {
         Walk.JOINS,
         "met 0 times, not 1",
         Map.of(
-            "io.cairn.agent.runtime.MachineFactory",
+            "io.cairn.agent.task.RestoredRecords",
             MemberSubstitution.relaxed()
                 .method(named("input"))
                 .replaceWith(JoinWalk.class.getMethod("always", Object.class))
-                .on(named("add"))));
+                .on(nameContains("edgeOf"))));
   }
 
   @Test

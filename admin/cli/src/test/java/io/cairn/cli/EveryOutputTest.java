@@ -55,6 +55,7 @@ final class EveryOutputTest {
           Map.entry("BEFORE", "words/12"),
           Map.entry("AFTER", "words/13"),
           Map.entry("NAME", "a"),
+          Map.entry("POOL", "default"),
           Map.entry("KEY", "a"),
           Map.entry("OLD", "c1"),
           Map.entry("NEW", "c4"),
