@@ -21,7 +21,7 @@ class PlantedBareBugsTest {
         "twice",
         Map.of(
             "io.cairn.agent.task.bare.BareInputs",
-            MemberSubstitution.relaxed().method(named("isHeld")).stub().on(named("queue"))));
+            MemberSubstitution.relaxed().method(named("isHeld")).stub().on(named("isReadable"))));
   }
 
   @Test

@@ -186,7 +186,6 @@ class OpenApiTest {
     valid("get", "/whoami", admin.get("whoami"));
     valid("get", "/cluster", admin.get("cluster"));
     valid("get", "/agents", admin.get("agents"));
-
     valid("post", "/agents/{agent}/drain", byPerson("agents/a1/drain"));
     valid("get", "/agents", admin.get("agents"));
     valid("post", "/agents/{agent}/undrain", byPerson("agents/a1/undrain"));
@@ -208,7 +207,6 @@ class OpenApiTest {
     valid("post", "/jobs/{job}/bad-records", admin.post("jobs/1/bad-records", skip));
     valid("get", "/jobs/{job}/bad-records", admin.get("jobs/1/bad-records"));
     valid("post", "/jobs/{job}/restart", byPerson("jobs/1/restart"));
-
     valid(
         "post",
         "/jobs/{job}/rescale",
