@@ -1216,6 +1216,7 @@
       <properties>
         <!-- The tests of Flink jobs take minutes, and several times as long on a busy machine. -->
         <cairn.test.timeout>20 m</cairn.test.timeout>
+        <cairn.module.timeout.seconds>3600</cairn.module.timeout.seconds>
         <groups>slow</groups>
         <cairn.excluded.tags>full</cairn.excluded.tags>
         <cairn.test.classes>${project.build.directory}/classes.jsa</cairn.test.classes>
