@@ -151,7 +151,7 @@ class OpenApiTest {
     AdminFixture.Answer refused =
         admin.post(
             "jobs/" + job + "/move", "{\"requestId\":\"m\",\"who\":\"ada\",\"pool\":\"red\"}");
-    valid("post", "/jobs/{job}/move", refused);
+    assertEquals(409, refused.status());
     assertTrue(refused.text().contains("no agent is in the pool red"), refused.text());
   }
 
