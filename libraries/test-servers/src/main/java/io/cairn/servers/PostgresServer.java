@@ -11,12 +11,14 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.ServiceLoader;
 
 /**
  * Runs the locally installed PostgreSQL for tests, with a fresh database on a loopback port.
@@ -102,6 +104,8 @@ public final class PostgresServer implements Closeable {
 
   /** Returns the JDBC URL of the database, for the user {@code cairn} without a password. */
   public String url() {
+    // DriverManager searches only once, and may have done so with the class loader of a job.
+    ServiceLoader.load(Driver.class, PostgresServer.class.getClassLoader()).forEach(driver -> {});
     return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=cairn";
   }
 
