@@ -37,13 +37,13 @@ public interface BareInFlight {
   boolean isUrgent(int inputEdge);
 
   /** Returns whether a barrier may now pass the unread messages of an edge. */
-  boolean mayOvertake(int inputEdge);
+  boolean allowsUnaligned(int inputEdge);
 
   /**
    * Returns the batch of each input edge that the next snapshot must hold. That includes the rest
-   * of the backlog. The overtaken messages are still delivered afterwards.
+   * of the backlog. The in-flight messages are still delivered afterwards.
    */
-  Map<Integer, List<ByteRange>> snapshot(List<Message> overtaken) throws Exception;
+  Map<Integer, List<ByteRange>> snapshot(List<Message> unread) throws Exception;
 
   /**
    * Takes the restored batches, after the operator has been opened. If the parallelism has changed,

@@ -431,8 +431,8 @@ class BareTasksTest {
     assertTrue(failure.reasonWithValues().contains(why), failure::reasonWithValues);
   }
 
-  /** Keeps its task from reading until a barrier has overtaken the messages. */
-  private static final class Overtaken implements BareInFlight {
+  /** Keeps its task from reading until a checkpoint has stored the in-flight messages. */
+  private static final class UnreadMessages implements BareInFlight {
     volatile int messages;
 
     @Override
@@ -446,14 +446,14 @@ class BareTasksTest {
     }
 
     @Override
-    public boolean mayOvertake(int inputEdge) {
+    public boolean allowsUnaligned(int inputEdge) {
       return true;
     }
 
     @Override
-    public Map<Integer, List<ByteRange>> snapshot(List<BareInFlight.Message> overtaken) {
-      messages = overtaken.size();
-      return Map.of(0, overtaken.stream().map(BareInFlight.Message::bytes).toList());
+    public Map<Integer, List<ByteRange>> snapshot(List<BareInFlight.Message> unread) {
+      messages = unread.size();
+      return Map.of(0, unread.stream().map(BareInFlight.Message::bytes).toList());
     }
 
     @Override
@@ -469,9 +469,9 @@ class BareTasksTest {
   }
 
   @Test
-  void theOvertakenMessagesOfAHaltAreReadOnlyIfItIsGivenUp() throws Exception {
-    Overtaken overtaken = new Overtaken();
-    down.inFlight = Optional.of(overtaken);
+  void theInFlightMessagesOfAHaltAreReadOnlyIfItIsGivenUp() throws Exception {
+    UnreadMessages unread = new UnreadMessages();
+    down.inFlight = Optional.of(unread);
     start(2);
     up.soon(
         () -> {
@@ -485,7 +485,7 @@ class BareTasksTest {
             .trigger(new Barrier(1, false, true))
             .unalignAfter(1, Duration.ofMillis(50)));
     awaitEvent(down, "SUSPEND 1");
-    assertEquals(20, overtaken.messages);
+    assertEquals(20, unread.messages);
     down.soon(() -> down.events.add("stepped"));
     awaitEvent(down, "stepped");
     assertEquals(0, down.messages.size());

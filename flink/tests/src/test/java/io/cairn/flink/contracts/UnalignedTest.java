@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.interceptor.Context;
 
-/** Tests checkpoints whose barriers overtake the records before a slow operator. */
+/** Tests unaligned checkpoints, with in-flight records before a slow operator. */
 @SuppressWarnings("serial")
 @Tag("slow")
 final class UnalignedTest {
@@ -224,7 +224,7 @@ final class UnalignedTest {
   }
 
   @Test
-  void anOvertakenWatermarkFollowsAllRestoredRecords() throws Exception {
+  void anInFlightWatermarkFollowsAllRestoredRecords() throws Exception {
     try (RestartingJob job =
         unaligned(job(env -> thenNothing(env, 300).keyBy(n -> n).process(new OnTime()))).start()) {
       awaitSlowCalls();

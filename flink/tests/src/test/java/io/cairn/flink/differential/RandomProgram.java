@@ -153,7 +153,7 @@ record RandomProgram(
     }
     DataStream<Long> staged = add(stages, met, "stage", evidence);
     if (alignmentMillis >= 0) {
-      // Records queue before a slow last operator, so that barriers have some to overtake.
+      // Records queue before a slow last operator, so that some are in flight at a checkpoint.
       staged = staged.keyBy(number -> number, Types.LONG).map(RandomProgram::slowly).uid("slow");
     }
     DataStream<Long> results = staged.map(new Witness(evidence, failsAt)).uid("witness");

@@ -73,8 +73,8 @@ final class BareBacklog {
     return operator != null && operator.isUrgent(inputEdge);
   }
 
-  boolean mayOvertake(int inputEdge) {
-    return operator != null && operator.mayOvertake(inputEdge);
+  boolean allowsUnaligned(int inputEdge) {
+    return operator != null && operator.allowsUnaligned(inputEdge);
   }
 
   BareInFlight.Backlog status() {
@@ -86,12 +86,12 @@ final class BareBacklog {
   }
 
   /** Puts the in-flight messages into the next snapshot, and returns their size in bytes. */
-  long keep(List<BareInFlight.Message> overtaken) throws Exception {
+  long keep(List<BareInFlight.Message> unread) throws Exception {
     if (operator == null) {
       return 0;
     }
     List<InFlightRecords> all = new ArrayList<>();
-    for (Map.Entry<Integer, List<ByteRange>> batch : operator.snapshot(overtaken).entrySet()) {
+    for (Map.Entry<Integer, List<ByteRange>> batch : operator.snapshot(unread).entrySet()) {
       var origin =
           new InFlightRecords.Origin(identity.instance(), edges.senderId(batch.getKey()), SCHEMA);
       byte[] bytes = encode(batch.getValue());

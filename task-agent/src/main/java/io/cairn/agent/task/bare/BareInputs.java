@@ -195,7 +195,8 @@ final class BareInputs {
   }
 
   /**
-   * Reads the urgent ports, and lets a barrier overtake if that is due. The task may be blocked.
+   * Reads the urgent ports, and makes a checkpoint unaligned if that is due. The task may be
+   * blocked.
    */
   void readAhead(BareOperator operator, long now) throws Exception {
     for (BarePort port : urgent) {
@@ -205,7 +206,7 @@ final class BareInputs {
       }
     }
     if (haltedAt == 0 && unalignedInNanos(now) == 0 && operator.room() > 0) {
-      overtake(aligner.next(), now);
+      goUnaligned(aligner.next(), now);
     }
   }
 
@@ -222,7 +223,7 @@ final class BareInputs {
   }
 
   /** A barrier that is not found may wait at its sender, which then gets extra credit. */
-  private void overtake(long checkpointId, long now) throws Exception {
+  private void goUnaligned(long checkpointId, long now) throws Exception {
     if (current != null) {
       current.advanceTo(reader);
     }
@@ -234,8 +235,8 @@ final class BareInputs {
       if (aligner.hasArrived(port.index(), checkpointId)) {
         continue;
       }
-      boolean overtakes = unread <= InFlightRecords.MAX_BYTES && backlog.mayOvertake(port.edge);
-      BarrierKind kind = port.findBarrier(checkpointId, overtakes, lookahead);
+      boolean unaligned = unread <= InFlightRecords.MAX_BYTES && backlog.allowsUnaligned(port.edge);
+      BarrierKind kind = port.findBarrier(checkpointId, unaligned, lookahead);
       if (kind != null) {
         long before = aligner.aligning();
         BarrierAligner.Decision decision = aligner.unalignedBarrier(port.index(), checkpointId);
@@ -243,7 +244,7 @@ final class BareInputs {
         if (decision != BarrierAligner.Decision.HOLD) {
           return;
         }
-      } else if (overtakes) {
+      } else if (unaligned) {
         port.channel.wakeSender();
       }
     }
@@ -280,14 +281,14 @@ final class BareInputs {
     }
     alignmentChanged(before);
     if (decision == BarrierAligner.Decision.TAKE) {
-      List<BareInFlight.Message> overtaken = new ArrayList<>();
+      List<BareInFlight.Message> unread = new ArrayList<>();
       for (BarePort port : ports) {
         if (aligner.hasInFlightRecords(port.index())) {
-          port.addOvertaken(id, lookahead, overtaken);
+          port.addInFlight(id, lookahead, unread);
         }
       }
-      long stored = backlog.keep(overtaken);
-      haltedAt = kind == BarrierKind.SUSPEND && (stored > 0 || !overtaken.isEmpty()) ? id : 0;
+      long stored = backlog.keep(unread);
+      haltedAt = kind == BarrierKind.SUSPEND && (stored > 0 || !unread.isEmpty()) ? id : 0;
       cutter.cut(id, kind, new Alignment(now - alignSinceNanos, alignBytes, stored));
     }
   }

@@ -89,19 +89,19 @@ final class BarePort {
   /**
    * Searches the unread buffers for a checkpoint's barrier.
    *
-   * @param overtakes whether messages may precede the barrier
+   * @param unaligned whether messages may precede the barrier
    * @return the barrier's kind, or null if it was not found
    */
-  @Nullable BarrierKind findBarrier(long checkpointId, boolean overtakes, ElementReader lookahead)
+  @Nullable BarrierKind findBarrier(long checkpointId, boolean unaligned, ElementReader lookahead)
       throws IOException {
-    searched = searchedFor == checkpointId && overtakes ? searched : 0;
+    searched = searchedFor == checkpointId && unaligned ? searched : 0;
     searchedFor = checkpointId;
     int number = 0;
     for (ChannelBuffer buffer : buffers) {
       lookahead.start(buffer, number == 0 ? position : 0);
       while (number >= searched && lookahead.hasNext()) {
         if (lookahead.next() != ElementReader.Kind.BARRIER) {
-          if (!overtakes) {
+          if (!unaligned) {
             return null;
           }
           lookahead.skipRecord();
@@ -115,7 +115,7 @@ final class BarePort {
   }
 
   /** Adds the unread messages before a barrier that has been found. They also stay in this port. */
-  void addOvertaken(long checkpointId, ElementReader lookahead, List<BareInFlight.Message> all)
+  void addInFlight(long checkpointId, ElementReader lookahead, List<BareInFlight.Message> all)
       throws IOException {
     PiecedRecord large = pieced == null ? null : pieced.copy();
     int from = position;

@@ -133,7 +133,7 @@ public record Plan(
     return Optional.ofNullable(jobConfiguration.toMap().get(NO_CHECKPOINTS));
   }
 
-  /** Returns whether barriers may overtake records. */
+  /** Returns whether checkpoints may be unaligned. */
   public boolean isUnaligned() {
     return jobConfiguration.containsKey(UNALIGNED);
   }

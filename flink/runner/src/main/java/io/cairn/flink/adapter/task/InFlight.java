@@ -22,8 +22,8 @@ import org.apache.flink.streaming.runtime.streamrecord.StreamElement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the elements that the barrier of an unaligned checkpoint has overtaken, and processes them
- * after a restore. Only the task's thread may use this class.
+ * Stores the in-flight elements of an unaligned checkpoint, and processes them after a restore.
+ * Only the task's thread may use this class.
  *
  * <p>Records are stored as they are. A channel's watermark means nothing at another parallelism, so
  * only the watermark that each input has at the barrier is stored. It follows all restored records.
@@ -38,7 +38,7 @@ final class InFlight implements BareInFlight {
   private @Nullable OpenChain chain;
 
   /** As on Flink, one edge that must stay aligned keeps all inputs of its operator aligned. */
-  private boolean overtakes;
+  private boolean unaligned;
 
   /** {@code reported} prepares an exception of the operators for leaving the subtask. */
   InFlight(Wiring wiring, UnaryOperator<Exception> reported) {
@@ -58,8 +58,8 @@ final class InFlight implements BareInFlight {
 
   /** What follows the end of data belongs to the last commits, which must precede the barrier. */
   @Override
-  public boolean mayOvertake(int inputEdge) {
-    return overtakes
+  public boolean allowsUnaligned(int inputEdge) {
+    return unaligned
         && !isUrgent(inputEdge)
         && !inputs().portOf(Wiring.gateOf(inputEdge)).hasEnded();
   }
@@ -87,7 +87,7 @@ final class InFlight implements BareInFlight {
       for (StreamEdge edge : config.getInPhysicalEdges(loader)) {
         gates.add(new InFlightGate(gates.size(), edge, config, wiring, loader));
       }
-      overtakes = gates.stream().allMatch(InFlightGate::mayBeUnaligned);
+      unaligned = gates.stream().allMatch(InFlightGate::mayBeUnaligned);
     }
     Set<String> losses = new TreeSet<>();
     for (List<byte[]> batch : restored) {
@@ -121,7 +121,7 @@ final class InFlight implements BareInFlight {
 
   void closed() {
     chain = null;
-    overtakes = false;
+    unaligned = false;
     gates.clear();
   }
 
@@ -166,10 +166,10 @@ final class InFlight implements BareInFlight {
   }
 
   @Override
-  public Map<Integer, List<ByteRange>> snapshot(List<BareInFlight.Message> overtaken)
+  public Map<Integer, List<ByteRange>> snapshot(List<BareInFlight.Message> unread)
       throws Exception {
     Map<Integer, List<ByteRange>> batches = new TreeMap<>();
-    if (overtaken.isEmpty() && backlog == BareInFlight.Backlog.NONE) {
+    if (unread.isEmpty() && backlog == BareInFlight.Backlog.NONE) {
       return batches;
     }
     List<List<ByteRange>> records = new ArrayList<>();
@@ -177,7 +177,7 @@ final class InFlight implements BareInFlight {
       records.add(new ArrayList<>(gate.backlog.stream().map(InFlight::whole).toList()));
     }
     Map<InputPort, ChannelWatermarks> watermarks = new HashMap<>();
-    for (BareInFlight.Message message : overtaken) {
+    for (BareInFlight.Message message : unread) {
       byte tag = message.bytes().array()[message.bytes().offset()];
       if (EndMessage.isRecord(tag)) {
         records.get(Wiring.gateOf(message.inputEdge())).add(message.bytes());
