@@ -18,7 +18,9 @@ import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
 import io.cairn.api.JobPlan;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
@@ -176,7 +178,7 @@ final class SimulatedAttempt implements TaskDirectories, TaskListener {
     stop();
     Throwable cause = thrown instanceof TaskException ? thrown.getCause() : thrown;
     reports.add(
-        new Event.TaskStatusUpdate(
+        new JobEvent.TaskStatusUpdate(
             job,
             attempt,
             0,
@@ -227,7 +229,7 @@ final class SimulatedAttempt implements TaskDirectories, TaskListener {
                     UploadListener.NONE))
             .join();
     reports.add(
-        new Event.CheckpointComplete(
+        new CheckpointEvent.CheckpointComplete(
             job,
             attempt,
             task,
@@ -247,7 +249,7 @@ final class SimulatedAttempt implements TaskDirectories, TaskListener {
   }
 
   private void report(int task, TaskPhase phase) {
-    reports.add(new Event.TaskStatusUpdate(job, attempt, task, phase, CheckpointId.NONE, ""));
+    reports.add(new JobEvent.TaskStatusUpdate(job, attempt, task, phase, CheckpointId.NONE, ""));
   }
 
   @Override
@@ -260,7 +262,8 @@ final class SimulatedAttempt implements TaskDirectories, TaskListener {
 
   @Override
   public void committed(int task, long checkpointId) {
-    reports.add(new Event.SinkCommitted(job, attempt, task, new CheckpointId(checkpointId)));
+    reports.add(
+        new CheckpointEvent.SinkCommitted(job, attempt, task, new CheckpointId(checkpointId)));
   }
 
   /** A {@link SteppedAttempt} throws its failures instead. */

@@ -1,7 +1,9 @@
 package io.cairn.simulation;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -106,13 +108,13 @@ final class Commands {
   private Event rare(JobState job) {
     AgentId agent = new AgentId("a" + (1 + world.random.nextInt(cluster.agents().size())));
     return switch (world.random.nextInt(6)) {
-      case 0 -> new Event.StopJob(request(), job.id(), StopMode.CONTINUE, "", "ada");
-      case 1 -> new Event.StopJob(request(), job.id(), StopMode.DRAIN);
-      case 2 -> new Event.RestartJob(request(), job.id(), "ada", job.newestCompleted());
+      case 0 -> new JobEvent.StopJob(request(), job.id(), StopMode.CONTINUE, "", "ada");
+      case 1 -> new JobEvent.StopJob(request(), job.id(), StopMode.DRAIN);
+      case 2 -> new JobEvent.RestartJob(request(), job.id(), "ada", job.newestCompleted());
       case 3 -> new AgentEvent.AgentRemoved(request(), agent, "ada");
-      case 4 -> new Event.SubmitJob(request(), job.spec());
+      case 4 -> new JobEvent.SubmitJob(request(), job.spec());
       default ->
-          new Event.BadRecordsOverridden(
+          new JobEvent.BadRecordsOverridden(
               request(),
               job.id(),
               new BadRecordOverride("count", BadRecordOverride.Action.DEAD_LETTER, 5, "ada"));
@@ -125,7 +127,7 @@ final class Commands {
     JobState last = jobs.named(spec.name());
     boolean older = world.chance(0.15) && (last == null || !last.draining());
     RestoreWish wish = RestoreWish.continuing(List.of()).withOlder(older);
-    people.propose(new Event.SubmitJob(request(), spec, wish));
+    people.propose(new JobEvent.SubmitJob(request(), spec, wish));
   }
 
   /** Submits a small job with a new name, which mostly runs only for a short time. */
@@ -159,21 +161,21 @@ final class Commands {
         job,
         now -> now.status().isEnded(),
         ended -> {
-          people.propose(new Event.SavepointDeleted(request(), job.id(), name, "ada"));
+          people.propose(new CheckpointEvent.SavepointDeleted(request(), job.id(), name, "ada"));
           submitAgain(ended.spec());
         });
   }
 
   private void saveRestartAndSubmit(JobState job) {
     people.propose(
-        new Event.CheckpointRequest(
+        new CheckpointEvent.CheckpointRequest(
             job.id(), CheckpointKind.SAVEPOINT, request(), false, "", "ada"));
     int before = Savepoints.kept(job).size();
     once(
         job,
         now -> Savepoints.kept(now).size() > before,
         saved -> {
-          people.propose(new Event.RestartJob(request(), job.id(), "ada"));
+          people.propose(new JobEvent.RestartJob(request(), job.id(), "ada"));
           once(
               saved,
               now ->
@@ -202,7 +204,7 @@ final class Commands {
       values.put(Setting.SCALING_INTERVAL_MILLIS, SimAutoscaler.MEASUREMENT_MILLIS);
       values.put(Setting.SCALE_DOWN_DELAY_MILLIS, 0L);
       values.put(Setting.SCALING_SPARE_AGENTS, world.chance(0.2) ? 1L : 0L);
-      people.propose(new Event.SettingsChanged(request(), job.id(), "ada", 0, values));
+      people.propose(new JobEvent.SettingsChanged(request(), job.id(), "ada", 0, values));
     }
   }
 

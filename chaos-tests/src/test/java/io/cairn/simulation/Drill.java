@@ -2,7 +2,7 @@ package io.cairn.simulation;
 
 import io.cairn.agent.snapshot.CopyId;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
@@ -280,7 +280,7 @@ final class Drill {
       Violation.unless(world.micros() < end, "the request for a move is never accepted");
       if (rescale) {
         TreeMap<String, Integer> lanes = new TreeMap<>(Map.of("count", 3, "write", 3));
-        people.propose(new Event.RescaleJob("drill-rescale", job().id(), 0, lanes, "ada"));
+        people.propose(new JobEvent.RescaleJob("drill-rescale", job().id(), 0, lanes, "ada"));
       } else {
         drain(owner, true);
       }
@@ -296,7 +296,7 @@ final class Drill {
   private void set(Setting setting, long value) {
     SortedMap<Setting, Long> values = new TreeMap<>(Map.of(setting, value));
     long now = world.micros() / World.MILLI;
-    people.propose(new Event.SettingsChanged("drill-" + now, job().id(), "ada", now, values));
+    people.propose(new JobEvent.SettingsChanged("drill-" + now, job().id(), "ada", now, values));
   }
 
   /** Returns the agent of the job's first counter. */

@@ -1,7 +1,7 @@
 package io.cairn.simulation;
 
 import io.cairn.agent.task.SinkLists;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.member.CounterFloors;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
@@ -48,7 +48,7 @@ final class Foreign {
   }
 
   /** A job that goes on from there; leaves the files where they are read. */
-  Event.RestoreJob restore(String request, JobSpec spec, Graph graph) {
+  JobEvent.RestoreJob restore(String request, JobSpec spec, Graph graph) {
     Position from = new Position(10, 20);
     Position to = new Position(30, 40);
     List<io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle> handles = new ArrayList<>();
@@ -69,7 +69,7 @@ final class Foreign {
           RecordCodec.decode(
               io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle.class, file(state)));
     }
-    return new Event.RestoreJob(
+    return new JobEvent.RestoreJob(
         request,
         spec,
         new ForeignCheckpoint(

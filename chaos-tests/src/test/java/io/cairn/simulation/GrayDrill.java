@@ -1,6 +1,7 @@
 package io.cairn.simulation;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.member.Exclusion;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -241,7 +242,7 @@ final class GrayDrill {
 
   private void set(Map<Setting, Long> values) {
     Event change =
-        new Event.SettingsChanged("gray-" + world.micros(), id, "ada", 0, new TreeMap<>(values));
+        new JobEvent.SettingsChanged("gray-" + world.micros(), id, "ada", 0, new TreeMap<>(values));
     simulation.until(
         () -> {
           new People(cluster).propose(change);

@@ -1,7 +1,7 @@
 package io.cairn.simulation;
 
 import io.cairn.api.SinceLevel;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -20,7 +20,7 @@ final class Jobs {
   private final World world;
   private final Faults faults;
   private final People people;
-  private final List<Event.SubmitJob> submissions = new ArrayList<>();
+  private final List<JobEvent.SubmitJob> submissions = new ArrayList<>();
   private int requests;
 
   Jobs(Cluster cluster, People people) {
@@ -29,7 +29,7 @@ final class Jobs {
     this.faults = cluster.faults();
     this.people = people;
     if (cluster.setup().drill() != null) {
-      submissions.add(new Event.SubmitJob("submit-1", Drill.job(world)));
+      submissions.add(new JobEvent.SubmitJob("submit-1", Drill.job(world)));
       return;
     }
     int count = world.chance(0.5) ? 1 : 2 + world.random.nextInt(2);
@@ -40,7 +40,7 @@ final class Jobs {
               : new Graph(1 + world.random.nextInt(2), 1 + world.random.nextInt(2));
       boolean standbys = cluster.setup().newestFormat() && world.chance(0.6);
       JobSettings policy = policy(i).with(Setting.STANDBY_COPIES, standbys ? 1 : 0);
-      submissions.add(new Event.SubmitJob("submit-" + i, graph.spec("job" + i, policy)));
+      submissions.add(new JobEvent.SubmitJob("submit-" + i, graph.spec("job" + i, policy)));
     }
   }
 
@@ -75,7 +75,7 @@ final class Jobs {
   }
 
   void start() {
-    for (Event.SubmitJob submission : submissions) {
+    for (JobEvent.SubmitJob submission : submissions) {
       world.after(
           world.delay(50 * World.MILLI, 800 * World.MILLI),
           cluster.eternal(),
@@ -83,12 +83,12 @@ final class Jobs {
     }
   }
 
-  private void submit(Event.SubmitJob submission) {
+  private void submit(JobEvent.SubmitJob submission) {
     if (!wasSubmitted(submission)) {
       if (allowsStandbys() || !submission.spec().policy().hasStandbys()) {
         // The cluster may have refused an earlier try, because it knew too many jobs.
         people.propose(
-            new Event.SubmitJob(submission.requestId() + "-" + ++requests, submission.spec()));
+            new JobEvent.SubmitJob(submission.requestId() + "-" + ++requests, submission.spec()));
       }
       world.after(200 * World.MILLI, cluster.eternal(), () -> submit(submission));
     }
@@ -110,7 +110,7 @@ final class Jobs {
     return submissions.stream().allMatch(this::wasSubmitted);
   }
 
-  private boolean wasSubmitted(Event.SubmitJob submission) {
+  private boolean wasSubmitted(JobEvent.SubmitJob submission) {
     return cluster.ledger().names().specs().containsKey(submission.spec().name());
   }
 
@@ -140,7 +140,7 @@ final class Jobs {
 
   void stop(JobState job, StopMode mode) {
     if (!job.status().isEnded()) {
-      people.propose(new Event.StopJob("stop-" + ++requests, job.id(), mode));
+      people.propose(new JobEvent.StopJob("stop-" + ++requests, job.id(), mode));
     }
   }
 
@@ -207,7 +207,7 @@ final class Jobs {
   private void change(JobState job, SortedMap<Setting, Long> values) {
     requests++;
     people.propose(
-        new Event.SettingsChanged(
+        new JobEvent.SettingsChanged(
             "settings-" + requests, job.id(), "someone", world.micros() / World.MILLI, values));
   }
 

@@ -1,7 +1,9 @@
 package io.cairn.simulation;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
@@ -79,10 +81,10 @@ final class KeptSlotsCheck {
   }
 
   void observe(Event event, Outcome outcome, ClusterState before, ClusterState after) {
-    if (!before.hasLevel(RuleLevel.KEPT_SLOTS) || event instanceof Event.Acked) {
+    if (!before.hasLevel(RuleLevel.KEPT_SLOTS) || event instanceof CheckpointEvent.Acked) {
       return;
     }
-    if (event instanceof Event.RescaleJob rescale && before.requests() != after.requests()) {
+    if (event instanceof JobEvent.RescaleJob rescale && before.requests() != after.requests()) {
       rescaled(rescale, outcome, before);
     }
     if (capacity(after, pool) < capacity(before, pool)
@@ -164,7 +166,7 @@ final class KeptSlotsCheck {
   }
 
   /** A job that surely does not fit can always be made smaller. */
-  private void rescaled(Event.RescaleJob event, Outcome outcome, ClusterState before) {
+  private void rescaled(JobEvent.RescaleJob event, Outcome outcome, ClusterState before) {
     JobState job = before.job(event.job());
     if (job == null || !job.pool().equals(pool)) {
       return;

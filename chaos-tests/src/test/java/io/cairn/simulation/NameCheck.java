@@ -1,7 +1,9 @@
 package io.cairn.simulation;
 
-import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
+import io.cairn.coordinator.checkpoint.event.OfJob;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
@@ -79,7 +81,7 @@ final class NameCheck {
       count(rejected);
     }
     if (outcome.isAccepted()
-        && (event instanceof VersionEvent || event instanceof CheckpointsDeleted)) {
+        && (event instanceof VersionEvent || event instanceof CheckpointEvent.CheckpointsDeleted)) {
       world.count(event.getClass().getSimpleName());
     }
     if (event instanceof VersionEvent.ReturnToCut back && before.jobs() != after.jobs()) {
@@ -100,7 +102,7 @@ final class NameCheck {
     if (after.lastJob() > before.lastJob()) {
       submitted(event, before, after);
     }
-    JobState job = event instanceof Event.OfJob of ? after.job(of.job()) : null;
+    JobState job = event instanceof OfJob of ? after.job(of.job()) : null;
     if (job != null) {
       if (!job.newestCompleted().isNone()) {
         advanced.add(firstOf.get(job.id().value()).id());
@@ -130,11 +132,13 @@ final class NameCheck {
     JobState job = after.existing(new JobId(after.lastJob()));
     String name = job.spec().name();
     JobState first = before.hasLevel(RuleLevel.NAME_HISTORY) ? present.get(name) : null;
-    if (event instanceof Event.RestoreJob restore && first != null && !restore.mismatchAccepted()) {
+    if (event instanceof JobEvent.RestoreJob restore
+        && first != null
+        && !restore.mismatchAccepted()) {
       Violation.unless(
           !advanced.contains(first.id()), "%s is restored from before its output", name);
     }
-    RestoreWish wish = event instanceof Event.SubmitJob submit ? submit.restore() : null;
+    RestoreWish wish = event instanceof JobEvent.SubmitJob submit ? submit.restore() : null;
     boolean continues =
         wish == null
             ? job.versions().upgrade() != null // It returns to a cut, which may yet fail.

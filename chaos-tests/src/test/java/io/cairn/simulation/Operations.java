@@ -1,7 +1,7 @@
 package io.cairn.simulation;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.AgentState;
@@ -56,7 +56,7 @@ final class Operations {
       }
     } else if (dice < 10) {
       world.count("person restarts a job");
-      people.propose(new Event.RestartJob("restart-" + requests, job.id(), "ada"));
+      people.propose(new JobEvent.RestartJob("restart-" + requests, job.id(), "ada"));
     } else if (dice < 16) {
       drain();
     } else if (dice < 18) {
@@ -89,7 +89,7 @@ final class Operations {
         operators.put("write", graph.lanes());
       }
     }
-    people.propose(new Event.RescaleJob("rescale-" + requests, job.id(), all, operators, "ada"));
+    people.propose(new JobEvent.RescaleJob("rescale-" + requests, job.id(), all, operators, "ada"));
   }
 
   private Graph anyGraph() {
@@ -142,7 +142,7 @@ final class Operations {
       boolean same = !mayBeRescaled(job);
       JobSpec wanted = same || world.chance(0.5) ? spec : at(spec, anyGraph());
       people.propose(
-          new Event.SubmitJob("again-" + requests, wanted, RestoreWish.continuing(List.of())));
+          new JobEvent.SubmitJob("again-" + requests, wanted, RestoreWish.continuing(List.of())));
     }
   }
 
@@ -154,11 +154,11 @@ final class Operations {
   void restore() {
     Graph graph = new Graph(1 + world.random.nextInt(2), 1 + world.random.nextInt(2));
     JobSettings policy = jobs.policy(1);
-    Event.RestoreJob restore =
+    JobEvent.RestoreJob restore =
         foreign.restore("restore-" + requests, graph.spec(RESTORED, policy), graph);
     boolean accepted =
         cluster.ledger().state().hasLevel(RuleLevel.NAME_HISTORY) && world.chance(0.3);
     people.propose(
-        new Event.RestoreJob(restore.requestId(), restore.spec(), restore.from(), accepted));
+        new JobEvent.RestoreJob(restore.requestId(), restore.spec(), restore.from(), accepted));
   }
 }

@@ -1,6 +1,7 @@
 package io.cairn.simulation;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.replication.node.SimulatedReplica;
@@ -46,7 +47,7 @@ final class People {
     SimCoordinator leader = cluster.leader();
     if (leader != null) {
       Term term = leader.replica().leadership().readyTerm().orElseThrow();
-      Event harmless = new Event.Bootstrap("again");
+      Event harmless = new MemberEvent.Bootstrap("again");
       world.after(
           world.random.nextLong(3_000 * World.MILLI),
           leader.life(),

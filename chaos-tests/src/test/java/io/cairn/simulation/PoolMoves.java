@@ -1,6 +1,8 @@
 package io.cairn.simulation;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
+import io.cairn.coordinator.checkpoint.event.OfJob;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
@@ -39,12 +41,12 @@ final class PoolMoves {
             .toList();
     SortedMap<String, Integer> slots = new TreeMap<>();
     if (agents.isEmpty() || world.chance(0.6)) {
-      return new Event.MoveJob(request, job.id(), cluster.anyPool(), slots, "ada");
+      return new JobEvent.MoveJob(request, job.id(), cluster.anyPool(), slots, "ada");
     }
     for (int left = KeptSlotsCheck.slotsOf(job.spec().graph()); left > 0; left--) {
       slots.merge(agents.get(world.random.nextInt(agents.size())).id().value(), 1, Integer::sum);
     }
-    return new Event.MoveJob(request, job.id(), job.pool(), slots, "ada");
+    return new JobEvent.MoveJob(request, job.id(), job.pool(), slots, "ada");
   }
 
   static boolean isIn(AgentState agent, String pool) {
@@ -53,7 +55,7 @@ final class PoolMoves {
 
   static void observe(
       World world, Event event, Outcome outcome, ClusterState before, ClusterState after) {
-    if (!(event instanceof Event.OfJob of)
+    if (!(event instanceof OfJob of)
         || !outcome.isAccepted()
         || before.job(of.job()) == null
         || after.job(of.job()) == null) {
@@ -61,11 +63,11 @@ final class PoolMoves {
     }
     JobState job = before.existing(of.job());
     Violation.unless(
-        event instanceof Event.MoveJob || after.existing(job.id()).pool().equals(job.pool()),
+        event instanceof JobEvent.MoveJob || after.existing(job.id()).pool().equals(job.pool()),
         "%s changes its pool by %s",
         job.id(),
         event);
-    if (event instanceof Event.StartAttempt start) {
+    if (event instanceof JobEvent.StartAttempt start) {
       placed(world, before, job, start.placement());
       if (job.attempt() == null && before.hasLevel(RuleLevel.LASTING_CLAIMS)) {
         firstStart(after, job);

@@ -2,6 +2,7 @@ package io.cairn.simulation;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotPhase;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
@@ -42,10 +43,10 @@ final class Restarts {
     if (job.status().isEnded()) {
       return "with the job";
     }
-    if (event instanceof Event.RestartJob) {
+    if (event instanceof JobEvent.RestartJob) {
       return "restarted by a person";
     }
-    if (event instanceof Event.StopJob) {
+    if (event instanceof JobEvent.StopJob) {
       return "its stop is taken back";
     }
     if (job.versions().of(old.attemptNumber()) != null) {
@@ -78,7 +79,8 @@ final class Restarts {
     boolean ends =
         event instanceof AgentEvent.AgentLost
             || event instanceof AgentEvent.RegisterAgent
-            || (event instanceof Event.TaskStatusUpdate said && said.phase() == TaskPhase.FAILED);
+            || (event instanceof JobEvent.TaskStatusUpdate said
+                && said.phase() == TaskPhase.FAILED);
     if (!ends
         || job.policy().hasStandbys()
         || job.versions().of(was.attempt()) != null
@@ -100,7 +102,8 @@ final class Restarts {
   static void aborted(Faults faults, Event event, JobState job, CheckpointState aborted) {
     CheckpointState newest = job.checkpoint(job.newestCompleted());
     boolean newestIsRequested = newest != null && newest.kind() != CheckpointKind.PERIODIC;
-    boolean takesStopBack = event instanceof Event.StopJob stop && stop.mode() == StopMode.CONTINUE;
+    boolean takesStopBack =
+        event instanceof JobEvent.StopJob stop && stop.mode() == StopMode.CONTINUE;
     // The sources have stopped for that cut, so the job restarts, which aborts older checkpoints
     // too.
     boolean cutIsWithdrawn =
@@ -110,7 +113,7 @@ final class Restarts {
     boolean byPeople =
         switch (aborted.abort()) {
           case JOB_ENDED -> true;
-          case PERSON -> event instanceof Event.RestartJob || takesStopBack;
+          case PERSON -> event instanceof JobEvent.RestartJob || takesStopBack;
           case NEWER_COMPLETION -> newestIsRequested;
           // Withdrawing a stop restarts a job whose sources have stopped already.
           case NEWER_ATTEMPT -> newestIsRequested || takesStopBack || cutIsWithdrawn;

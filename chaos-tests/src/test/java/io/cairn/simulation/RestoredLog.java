@@ -1,6 +1,7 @@
 package io.cairn.simulation;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -125,7 +126,7 @@ final class RestoredLog {
             || !really.spec().name().equals(job.spec().name())
             || hasEndedWithoutTrace(really)) {
           commands.add(
-              new Event.StopJob("again-cancelled-" + ++requests, job.id(), StopMode.CANCEL));
+              new JobEvent.StopJob("again-cancelled-" + ++requests, job.id(), StopMode.CANCEL));
         }
       }
       commands.add(new OldLogEvent.JobsContinued("continue-" + ++requests, "ada"));

@@ -1,7 +1,8 @@
 package io.cairn.simulation;
 
-import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
@@ -80,7 +81,7 @@ final class Rollbacks {
             if (job != null && cluster.ledger().state().hasLevel(RuleLevel.ROLLBACK)) {
               Event command = command(job);
               people.propose(command);
-              if (command instanceof Event.StopJob && world.chance(0.7)) {
+              if (command instanceof JobEvent.StopJob && world.chance(0.7)) {
                 people.propose(
                     returnToCut(
                         "revival-" + requests, job, job.versions().history().present() - 1));
@@ -97,7 +98,7 @@ final class Rollbacks {
   /** Only an upgrade has a cut, which a withdrawal would otherwise seldom meet. */
   private void mayWithdraw(JobId id, Event command) {
     List<UpgradeStep> steps = List.of(UpgradeStep.values());
-    if (command instanceof Event.UpgradeJob && world.chance(0.35)) {
+    if (command instanceof VersionEvent.UpgradeJob && world.chance(0.35)) {
       withdrawAt(id, UpgradeStep.CUT, 300);
     } else if (world.chance(0.15)) {
       withdrawAt(id, steps.get(world.random.nextInt(steps.size())), 100);
@@ -120,10 +121,11 @@ final class Rollbacks {
     String request = "rollback-" + ++requests;
     List<PreviousVersion> previous = job.versions().history().previous();
     if (job.status().isEnded() && world.chance(0.3)) {
-      return new CheckpointsDeleted(request, job.id(), CheckpointId.NONE, world.chance(0.5));
+      return new CheckpointEvent.CheckpointsDeleted(
+          request, job.id(), CheckpointId.NONE, world.chance(0.5));
     }
     if (job.versions().returning() != null && world.chance(0.15)) {
-      return new Event.SettingsChanged(
+      return new JobEvent.SettingsChanged(
           request, job.id(), "ada", 0, new TreeMap<>(Map.of(Setting.ROLLBACK_WINDOW_MILLIS, 0L)));
     }
     // The simulated agents report no counters, so these two stand for the leader's conclusions.
@@ -142,9 +144,9 @@ final class Rollbacks {
       return upgrade(job);
     }
     return switch (world.random.nextInt(6)) {
-      case 0 -> new Event.StopJob(request, job.id(), StopMode.CANCEL);
+      case 0 -> new JobEvent.StopJob(request, job.id(), StopMode.CANCEL);
       case 1 ->
-          new Event.SettingsChanged(
+          new JobEvent.SettingsChanged(
               request,
               job.id(),
               "ada",
@@ -160,7 +162,7 @@ final class Rollbacks {
     Version version = world.chance(0.8) ? Version.GOOD : Version.FAILS_AT_BARRIER;
     UpgradeRequest usual = upgrades.request(job, version).to();
     JobSpec spec = version.spec(job, requests, job.spec().graph(), List.of());
-    return new Event.UpgradeJob(
+    return new VersionEvent.UpgradeJob(
         "probation-" + requests,
         job.id(),
         new UpgradeRequest(

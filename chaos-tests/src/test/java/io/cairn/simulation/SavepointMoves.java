@@ -1,6 +1,8 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
@@ -59,7 +61,7 @@ final class SavepointMoves {
       // A job that continues its name from the same savepoint as its predecessor does as that did.
       boolean inherited =
           (event instanceof VersionEvent.ReturnToCut
-                  || (event instanceof Event.SubmitJob submit && submit.restore().job() == null))
+                  || (event instanceof JobEvent.SubmitJob submit && submit.restore().job() == null))
               && leaving.contains(job.spec().name());
       Violation.unless(
           origin.leavesTransactions() == taken || (inherited && origin.leavesTransactions()),
@@ -86,7 +88,10 @@ final class SavepointMoves {
         now.base().isNone() && now.segments().size() == 0, "savepoint %s is not alone", now.id());
     if (now.status() == CheckpointStatus.SUBSUMED) {
       Violation.unless(
-          event instanceof Event.SavepointDeleted, "savepoint %s is lost by %s", now.id(), event);
+          event instanceof CheckpointEvent.SavepointDeleted,
+          "savepoint %s is lost by %s",
+          now.id(),
+          event);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.cairn.simulation;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
@@ -46,20 +47,20 @@ final class Savepoints {
     requests++;
     String name = world.chance(0.6) ? "" : "keep-" + world.random.nextInt(3);
     people.propose(
-        new Event.CheckpointRequest(
+        new CheckpointEvent.CheckpointRequest(
             job.id(), CheckpointKind.SAVEPOINT, "savepoint-" + requests, false, name, "someone"));
   }
 
   private void delete(JobState job, CheckpointState savepoint) {
     requests++;
     people.propose(
-        new Event.SavepointDeleted(
+        new CheckpointEvent.SavepointDeleted(
             "delete-" + requests, job.id(), savepoint.savepoint().name(), "someone"));
   }
 
   void stop(JobState job, String name) {
     people.propose(
-        new Event.StopJob(
+        new JobEvent.StopJob(
             "savepoint-stop-" + ++requests, job.id(), StopMode.SAVEPOINT, name, "ada"));
   }
 
@@ -82,7 +83,7 @@ final class Savepoints {
     Graph graph = new Graph(1 + world.random.nextInt(2), 1 + world.random.nextInt(2));
     RestoreWish wish = new RestoreWish(job.id(), savepoint.savepoint().name(), dropped, rescales);
     JobSpec wanted = rescales ? Operations.at(spec, graph) : spec;
-    people.propose(new Event.SubmitJob("submit-" + spec.name(), wanted, wish));
+    people.propose(new JobEvent.SubmitJob("submit-" + spec.name(), wanted, wish));
   }
 
   /** A job goes on from what another has stopped with, and has a checkpoint of its own; or why. */

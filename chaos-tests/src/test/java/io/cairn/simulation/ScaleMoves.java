@@ -2,6 +2,7 @@ package io.cairn.simulation;
 
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.AgentState;
@@ -56,7 +57,7 @@ final class ScaleMoves {
       placed(after, job, attempt);
     }
     if (old != null) {
-      phase(old, job, event instanceof Event.RescaleJob);
+      phase(old, job, event instanceof JobEvent.RescaleJob);
       requested(before, old, job);
     }
   }

@@ -1,6 +1,6 @@
 package io.cairn.simulation;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -217,7 +217,8 @@ final class Script {
 
   private void abort(JobState job, CheckpointState checkpoint) {
     people.propose(
-        new Event.AbortCheckpoint(job.id(), checkpoint.id(), AbortReason.PERSON, "on purpose"));
+        new CheckpointEvent.AbortCheckpoint(
+            job.id(), checkpoint.id(), AbortReason.PERSON, "on purpose"));
   }
 
   /** Never two at a time: of three, two would then have forgotten what they confirmed. */
@@ -338,14 +339,14 @@ final class Script {
     if (job != null && !job.retained().isEmpty() && world.chance(0.5)) {
       world.count("fault: abort asked for after the completion");
       people.propose(
-          new Event.AbortCheckpoint(
+          new CheckpointEvent.AbortCheckpoint(
               job.id(), anyOf(job.retained()).id(), AbortReason.PERSON, "too late"));
     } else if (job != null && !faults.coordinatorsOnly) {
       // With two at a time the one that completes later would end the other: no coordinator's
       // fault.
       requests++;
       people.propose(
-          new Event.CheckpointRequest(
+          new CheckpointEvent.CheckpointRequest(
               job.id(), CheckpointKind.MANUAL, "manual-" + requests, world.chance(0.3), "", ""));
     }
   }

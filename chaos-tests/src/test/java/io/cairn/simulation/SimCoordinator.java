@@ -2,6 +2,7 @@ package io.cairn.simulation;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.leader.CopyBoard;
@@ -234,7 +235,7 @@ final class SimCoordinator {
             losses.declaresLost(agent);
             takeovers.declaresLost(replica.state(), agent);
           }
-        } else if (event instanceof Event.StartAttempt start) {
+        } else if (event instanceof JobEvent.StartAttempt start) {
           world.trace(id, "places %s on %s", start.job(), start.placement());
           takeovers.starts(replica.state(), start);
         }

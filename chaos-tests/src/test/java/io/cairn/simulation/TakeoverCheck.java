@@ -1,7 +1,7 @@
 package io.cairn.simulation;
 
 import io.cairn.agent.snapshot.CopyId;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
@@ -60,7 +60,7 @@ final class TakeoverCheck {
   }
 
   /** The leader proposes the next attempt of a job. */
-  void starts(ClusterState state, Event.StartAttempt start) {
+  void starts(ClusterState state, JobEvent.StartAttempt start) {
     for (Expected chain : expected) {
       if (chain.job().id().equals(start.job()) && stillHolds(state, chain)) {
         AgentId heir = start.placement().get(Standbys.taskOf(chain.job(), chain.copy())).agent();

@@ -1,6 +1,7 @@
 package io.cairn.simulation;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotPhase;
@@ -106,7 +107,7 @@ final class Transitions {
       // The leader may have placed a job under the old level, and that entry may still follow.
       slots.observe(world, before);
     }
-    if (event instanceof Event.StartAttempt || event instanceof MemberEvent.FormatRaised) {
+    if (event instanceof JobEvent.StartAttempt || event instanceof MemberEvent.FormatRaised) {
       slots.observe(world, after);
     }
   }

@@ -1,6 +1,7 @@
 package io.cairn.simulation;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -232,10 +233,10 @@ final class UpgradeCheck {
     Version version = Version.of(upgrade.request().spec());
     world.count(UPGRADE + "to " + version + " ROLLED_BACK");
     boolean byUser =
-        event instanceof Event.RestartJob
+        event instanceof JobEvent.RestartJob
             || event instanceof VersionEvent.UpgradeWithdrawn
-            || (event instanceof Event.StopJob stop && stop.mode() == StopMode.CANCEL)
-            || (event instanceof Event.RescaleJob && Slots.isWaitingForThem(before, old));
+            || (event instanceof JobEvent.StopJob stop && stop.mode() == StopMode.CANCEL)
+            || (event instanceof JobEvent.RescaleJob && Slots.isWaitingForThem(before, old));
     Violation.unless(
         !faults.coordinatorsOnly || version != Version.GOOD || byUser || isRefused(upgrade),
         "a good upgrade is rolled back though only coordinators failed: %s",

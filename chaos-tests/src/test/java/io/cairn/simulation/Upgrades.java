@@ -1,7 +1,7 @@
 package io.cairn.simulation;
 
 import io.cairn.api.SinceLevel;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -49,7 +49,7 @@ final class Upgrades {
    * sinks by new ones. The model cannot follow in-flight records into another graph, so a job with
    * unaligned checkpoints keeps its graph.
    */
-  Event.UpgradeJob request(JobState job, Version version) {
+  VersionEvent.UpgradeJob request(JobState job, Version version) {
     requests++;
     JobGraph graph = job.spec().graph();
     List<String> dropped = new ArrayList<>();
@@ -72,7 +72,7 @@ final class Upgrades {
     boolean patient = !version.isBad() && !cluster.faults().hasAgentTrouble();
     long timeout = patient ? PATIENT_MILLIS : world.delay(1_500, 6_000);
     JobSpec spec = version.spec(job, requests, graph, dropped);
-    return new Event.UpgradeJob(
+    return new VersionEvent.UpgradeJob(
         "upgrade-" + requests,
         job.id(),
         new UpgradeRequest(spec, dropped, settings, timeout, "ada"));

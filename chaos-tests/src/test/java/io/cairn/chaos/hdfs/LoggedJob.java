@@ -4,7 +4,10 @@ import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.Step;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
@@ -51,17 +54,17 @@ final class LoggedJob implements ReplicatedState {
 
   LoggedJob() {
     AgentId agent = new AgentId("a1");
-    apply(new Event.Bootstrap("cluster-1"));
+    apply(new MemberEvent.Bootstrap("cluster-1"));
     apply(
         new AgentEvent.RegisterAgent(
             agent, "nonce", "localhost", 1000, TASKS, SalvageWait.NONE, "", ""));
-    apply(new Event.SubmitJob("r1", spec()));
+    apply(new JobEvent.SubmitJob("r1", spec()));
     Incarnation incarnation = state.agents().values().iterator().next().incarnation();
     Placement place = new Placement(agent, incarnation);
-    apply(new Event.StartAttempt(JOB, Attempt.NONE, CheckpointId.NONE, List.of(place, place)));
+    apply(new JobEvent.StartAttempt(JOB, Attempt.NONE, CheckpointId.NONE, List.of(place, place)));
     for (int task = 0; task < TASKS; task++) {
       apply(
-          new Event.TaskStatusUpdate(
+          new JobEvent.TaskStatusUpdate(
               JOB, job().attemptNumber(), task, TaskPhase.RUNNING, CheckpointId.NONE, ""));
     }
   }
@@ -91,18 +94,18 @@ final class LoggedJob implements ReplicatedState {
 
   /** Requests a checkpoint. */
   CheckpointId request() {
-    accepted(new Event.CheckpointRequest(JOB, CheckpointKind.PERIODIC, ""));
+    accepted(new CheckpointEvent.CheckpointRequest(JOB, CheckpointKind.PERIODIC, ""));
     return job().counters().lastCheckpoint();
   }
 
   void acknowledge(CheckpointId id, int task, StoredSnapshot stored) {
     accepted(
-        new Event.CheckpointComplete(
+        new CheckpointEvent.CheckpointComplete(
             JOB, job().attemptNumber(), task, id, handle(stored), SnapshotStats.NONE));
   }
 
   void complete(CheckpointId id, MetadataStamp stamp) {
-    accepted(new Event.MetadataDurable(JOB, id, stamp.length(), stamp.crc32c()));
+    accepted(new CheckpointEvent.MetadataDurable(JOB, id, stamp.length(), stamp.crc32c()));
   }
 
   /** Its time is up: by then it lacks acks, or its metadata. */
@@ -110,11 +113,11 @@ final class LoggedJob implements ReplicatedState {
     state = StateMachine.apply(state, new Batch(TIMEOUT_MILLIS, 0, List.of())).next();
     boolean committing = job().checkpoint(id).status() == CheckpointStatus.COMMITTING;
     AbortReason reason = committing ? AbortReason.METADATA_FAILED : AbortReason.TIMEOUT;
-    accepted(new Event.AbortCheckpoint(JOB, id, reason, detail, AbortCause.NO_TASK));
+    accepted(new CheckpointEvent.AbortCheckpoint(JOB, id, reason, detail, AbortCause.NO_TASK));
   }
 
   void deleted(List<SegmentPath> segments, List<CheckpointId> checkpoints) {
-    accepted(new Event.FilesDeleted(JOB, segments, checkpoints));
+    accepted(new CheckpointEvent.FilesDeleted(JOB, segments, checkpoints));
   }
 
   private void accepted(Event event) {

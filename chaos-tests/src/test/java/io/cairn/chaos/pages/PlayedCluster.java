@@ -4,6 +4,7 @@ import io.cairn.coordinator.admin.AdminServer;
 import io.cairn.coordinator.admin.Observation;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
@@ -103,7 +104,7 @@ public final class PlayedCluster implements AutoCloseable {
               new HostPort("127.0.0.1", ports.get(3 * i + 1)),
               new HostPort("127.0.0.1", ports.get(3 * i + 2))));
     }
-    cluster.log.append(cluster.playedUntil, List.of(new Event.Bootstrap("played-cluster")));
+    cluster.log.append(cluster.playedUntil, List.of(new MemberEvent.Bootstrap("played-cluster")));
     for (ClusterMember member : members) {
       cluster.serve(new Membership(member.id(), members));
     }
@@ -214,7 +215,7 @@ public final class PlayedCluster implements AutoCloseable {
             "com.example.Job",
             new TreeMap<>(Map.of("output", "hdfs://store/" + part.name())),
             new JobSettings(part.everyMillis(), 600_000, 0, 3, RESTARTS, 1_000));
-    log.append(playedUntil, List.of(new Event.SubmitJob("submit " + part.name(), spec)));
+    log.append(playedUntil, List.of(new JobEvent.SubmitJob("submit " + part.name(), spec)));
     JobState state = log.state().jobNamed(part.name());
     if (state == null) {
       throw new IllegalStateException(part.name() + " was not submitted");
@@ -237,7 +238,7 @@ public final class PlayedCluster implements AutoCloseable {
     log.append(
         playedUntil,
         List.of(
-            new Event.StartAttempt(
+            new JobEvent.StartAttempt(
                 job.id(), state.attemptNumber(), state.newestCompleted(), places)));
     say(job, TaskPhase.RUNNING, "", places.size());
   }
@@ -251,7 +252,7 @@ public final class PlayedCluster implements AutoCloseable {
     List<Event> events = new ArrayList<>();
     for (int task = 0; task < tasks; task++) {
       events.add(
-          new Event.TaskStatusUpdate(
+          new JobEvent.TaskStatusUpdate(
               job.id(),
               state.attemptNumber(),
               task,
@@ -290,7 +291,7 @@ public final class PlayedCluster implements AutoCloseable {
     log.append(
         playedUntil,
         List.of(
-            new Event.SettingsChanged(
+            new JobEvent.SettingsChanged(
                 "change " + setting,
                 job.id(),
                 who,

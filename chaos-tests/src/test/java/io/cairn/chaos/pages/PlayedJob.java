@@ -1,6 +1,8 @@
 package io.cairn.chaos.pages;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
@@ -185,7 +187,7 @@ final class PlayedJob {
       begin(nowMillis, state);
     } else if (checkpoint == 0 && nowMillis >= nextCheckpointAt) {
       nextCheckpointAt = nowMillis + part.everyMillis();
-      events.add(new Event.CheckpointRequest(id, CheckpointKind.PERIODIC, ""));
+      events.add(new CheckpointEvent.CheckpointRequest(id, CheckpointKind.PERIODIC, ""));
     }
     if (checkpoint != 0) {
       boolean all = true;
@@ -201,7 +203,7 @@ final class PlayedJob {
         }
       }
       if (all) {
-        events.add(new Event.MetadataDurable(id, new CheckpointId(checkpoint), 100, 1));
+        events.add(new CheckpointEvent.MetadataDurable(id, new CheckpointId(checkpoint), 100, 1));
         checkpoint = 0;
       }
     }
@@ -224,7 +226,7 @@ final class PlayedJob {
   }
 
   private Event status(JobState state, int task, TaskPhase phase) {
-    return new Event.TaskStatusUpdate(
+    return new JobEvent.TaskStatusUpdate(
         id, state.attemptNumber(), task, phase, new CheckpointId(checkpoint), "");
   }
 
@@ -234,7 +236,7 @@ final class PlayedJob {
     long align = aligns ? millis * 7 / 10 : millis / 20;
     long local = millis / 8;
     long bytes = BYTES / 4L + random.nextInt(BYTES);
-    return new Event.CheckpointComplete(
+    return new CheckpointEvent.CheckpointComplete(
         id,
         state.attemptNumber(),
         task,

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.rules.Verdict;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -14,13 +14,13 @@ public final class RestoreWhatWasExpected {
   /** After {@code AttemptRules.start}. */
   @Advice.OnMethodExit
   public static void exit(
-      @Advice.Argument(1) Event.StartAttempt event,
+      @Advice.Argument(1) JobEvent.StartAttempt event,
       @Advice.Return(readOnly = false) Verdict verdict) {
     verdict = instead(event, verdict);
   }
 
   /** The same verdict with another restore point. */
-  public static Verdict instead(Event.StartAttempt event, Verdict verdict) {
+  public static Verdict instead(JobEvent.StartAttempt event, Verdict verdict) {
     JobState job = verdict.next().job(event.job());
     if (job == null || !(verdict.outcome() instanceof Outcome.Accepted accepted)) {
       return verdict;

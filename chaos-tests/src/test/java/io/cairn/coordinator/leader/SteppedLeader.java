@@ -4,6 +4,7 @@ import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.Step;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
@@ -43,7 +44,7 @@ public final class SteppedLeader implements ReplicatedState {
   public SteppedLeader(LiveProgress live) {
     this.live = live;
     this.preparer = new Preparer(live.copies());
-    apply(List.of(new Event.Bootstrap("cluster-1"), new MemberEvent.LeaderStarted(1, "c1")));
+    apply(List.of(new MemberEvent.Bootstrap("cluster-1"), new MemberEvent.LeaderStarted(1, "c1")));
     apply(List.of(new MemberEvent.FormatRaised(FormatLevel.NEWEST)));
     apply(
         List.of(
@@ -80,10 +81,14 @@ public final class SteppedLeader implements ReplicatedState {
       if (action instanceof Action.Propose propose) {
         apply(List.of(propose.event()));
       } else if (action instanceof Action.WritePending pending) {
-        apply(List.of(new Event.MetadataDurable(pending.job(), pending.checkpoint(), 1, 1)));
+        apply(
+            List.of(
+                new CheckpointEvent.MetadataDurable(pending.job(), pending.checkpoint(), 1, 1)));
       } else if (action instanceof Action.Delete delete) {
         apply(
-            List.of(new Event.FilesDeleted(delete.job(), delete.segments(), delete.checkpoints())));
+            List.of(
+                new CheckpointEvent.FilesDeleted(
+                    delete.job(), delete.segments(), delete.checkpoints())));
       }
     }
   }

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.app;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.member.Exclusion;
 import io.cairn.coordinator.checkpoint.member.MemberDirectory;
 import io.cairn.coordinator.checkpoint.member.MemberState;
@@ -42,7 +42,7 @@ final class AppliedEvents implements Transitions {
   }
 
   private void add(Change change) {
-    if (change.event() instanceof Event.Acked acked && change.outcome().isAccepted()) {
+    if (change.event() instanceof CheckpointEvent.Acked acked && change.outcome().isAccepted()) {
       acks(acked, change);
     }
     if (!change.isProgress()) {
@@ -51,7 +51,7 @@ final class AppliedEvents implements Transitions {
   }
 
   /** Adds a line with the new acks, and leaves out duplicates and refused acks. */
-  private void acks(Event.Acked event, Change change) {
+  private void acks(CheckpointEvent.Acked event, Change change) {
     CheckpointState before = change.before().existing(event.job()).existing(event.checkpoint());
     CheckpointState after = change.after().existing(event.job()).existing(event.checkpoint());
     IntStream tasks = event.acks().stream().mapToInt(Ack::task);

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.codec;
 
 import com.google.protobuf.ByteString;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
@@ -40,7 +40,7 @@ public final class AckRunCodec {
 
   private AckRunCodec() {}
 
-  static byte[] encode(Event.AckRun run) {
+  static byte[] encode(CheckpointEvent.AckRun run) {
     AckRunCodec codec = new AckRunCodec();
     List<Ack> acks = run.acks();
     boolean inline = acks.stream().anyMatch(ack -> ack.handle().inline().size() > 0);
@@ -85,10 +85,10 @@ public final class AckRunCodec {
    *
    * @throws IllegalArgumentException if the bytes are not a valid run, or a value is out of range
    */
-  public static Event.AckRun decode(byte[] bytes) {
+  public static CheckpointEvent.AckRun decode(byte[] bytes) {
     try {
       AckRun run = AckRun.parseFrom(bytes);
-      return new Event.AckRun(
+      return new CheckpointEvent.AckRun(
           new JobId(run.getJobId()),
           new Attempt(run.getAttempt()),
           new CheckpointId(run.getCheckpointId()),

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.codec;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.member.CounterFloors;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
@@ -25,17 +25,18 @@ final class ForeignCodec {
       @Field(2) String directory,
       @Field(3) String clusterId,
       @Field({4, 5}) CounterFloors floors,
-      @Field(6) Event.AckRun handles) {}
+      @Field(6) CheckpointEvent.AckRun handles) {}
 
   static Stored stored(ForeignCheckpoint from) {
     List<Ack> acks = new ArrayList<>();
     from.handles().forEach(handle -> acks.add(new Ack(acks.size(), handle, SnapshotStats.NONE)));
-    Event.AckRun run = new Event.AckRun(from.job(), from.attempt(), from.checkpoint(), acks);
+    CheckpointEvent.AckRun run =
+        new CheckpointEvent.AckRun(from.job(), from.attempt(), from.checkpoint(), acks);
     return new Stored(from.store(), from.directory(), from.clusterId(), from.floors(), run);
   }
 
   static ForeignCheckpoint read(Stored stored) {
-    Event.AckRun run = stored.handles();
+    CheckpointEvent.AckRun run = stored.handles();
     List<SnapshotHandle> handles = new ArrayList<>();
     for (Ack ack : run.acks()) {
       if (ack.task() != handles.size()) {

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.codec;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
@@ -78,7 +79,7 @@ public record RequiredLevel(int level, String feature) {
       for (Object element : repeated.elements().apply(value)) {
         highest = highest.max(ofValue(repeated.element(), element));
       }
-    } else if (value instanceof Event.AckRun run) {
+    } else if (value instanceof CheckpointEvent.AckRun run) {
       // an AckRun has no annotated fields, so the two records in each ack are checked instead
       for (Ack ack : run.acks()) {
         highest = highest.max(ofRecord(RecordFormat.of(SnapshotHandle.class), ack.handle()));

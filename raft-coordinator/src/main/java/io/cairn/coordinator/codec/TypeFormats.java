@@ -1,6 +1,6 @@
 package io.cairn.coordinator.codec;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
@@ -53,9 +53,9 @@ final class TypeFormats {
     if (plain == InlineBytes.class) {
       return new ValueFormat.Bytes(bytes -> ((InlineBytes) bytes).toArray(), InlineBytes::of);
     }
-    if (plain == Event.AckRun.class) {
+    if (plain == CheckpointEvent.AckRun.class) {
       return new ValueFormat.Bytes(
-          run -> AckRunCodec.encode((Event.AckRun) run), AckRunCodec::decode);
+          run -> AckRunCodec.encode((CheckpointEvent.AckRun) run), AckRunCodec::decode);
     }
     if (plain == JobSettings.class) {
       return new PolicyFormat();

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.event.JobHeld;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
@@ -74,9 +74,9 @@ final class AttemptDuties {
   private static void start(Plan.Builder plan, JobState job, List<Placement> placement) {
     Event event =
         job.status() == JobStatus.HELD
-            ? new Event.RestartJob(
+            ? new JobEvent.RestartJob(
                 "copy-" + job.id() + "-" + job.attemptNumber(), job.id(), "cairn")
-            : new Event.StartAttempt(
+            : new JobEvent.StartAttempt(
                 job.id(), job.attemptNumber(), job.newestCompleted(), placement);
     if (plan.offer(new Action.Propose(ActionKey.of(ActionKey.Kind.START, job.id()), event))) {
       plan.startingPools().add(job.pool());
@@ -96,7 +96,7 @@ final class AttemptDuties {
       plan.offer(
           new Action.Propose(
               ActionKey.of(ActionKey.Kind.START, job.id()),
-              new JobHeld(job.id(), job.attemptNumber(), evidence.get())));
+              new JobEvent.JobHeld(job.id(), job.attemptNumber(), evidence.get())));
     }
     return evidence.isPresent();
   }

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.leader;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.rules.JobChange;
 import io.cairn.coordinator.checkpoint.rules.PendingDrain;
 import io.cairn.coordinator.checkpoint.rules.PendingStop;
@@ -32,7 +32,8 @@ final class ChangeDuties {
     if (plan.isDue(UpgradeSteps.deadlineElapsedMillis(plan.view().state(), job))) {
       plan.offer(
           new Action.Propose(
-              ActionKey.of(ActionKey.Kind.ABORT, job.id()), new Event.UpgradeOverdue(job.id())));
+              ActionKey.of(ActionKey.Kind.ABORT, job.id()),
+              new VersionEvent.UpgradeOverdue(job.id())));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.api.SinceLevel;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.rules.JobChange;
 import io.cairn.coordinator.checkpoint.rules.PendingStop;
@@ -61,7 +62,7 @@ public final class CheckpointDuties {
   private static Event timedOut(
       Plan.Builder plan, JobState job, CheckpointState open, LeaderMemory.@Nullable Retry failure) {
     boolean committing = open.status() == CheckpointStatus.COMMITTING;
-    return new Event.AbortCheckpoint(
+    return new CheckpointEvent.AbortCheckpoint(
         job.id(),
         open.id(),
         committing ? AbortReason.METADATA_FAILED : AbortReason.TIMEOUT,
@@ -92,7 +93,7 @@ public final class CheckpointDuties {
       plan.offer(
           new Action.Propose(
               ActionKey.of(ActionKey.Kind.ABORT, job.id(), open.id()),
-              new Event.AbortCheckpoint(
+              new CheckpointEvent.AbortCheckpoint(
                   job.id(), open.id(), AbortReason.TASK_LOST, detail, missing)));
     }
   }
@@ -161,7 +162,7 @@ public final class CheckpointDuties {
       plan.offer(
           new Action.Propose(
               ActionKey.of(ActionKey.Kind.REQUEST, job.id()),
-              new Event.CheckpointRequest(job.id(), kind, "")));
+              new CheckpointEvent.CheckpointRequest(job.id(), kind, "")));
     }
   }
 

@@ -2,6 +2,7 @@ package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.member.Exclusion;
 import io.cairn.coordinator.checkpoint.member.Symptom;
@@ -180,7 +181,7 @@ final class HealthDuties {
       offer(
           plan,
           ActionKey.of(ActionKey.Kind.EVICT, job.id()),
-          new Event.TaskStatusUpdate(
+          new JobEvent.TaskStatusUpdate(
               job.id(),
               new Attempt(counters.attempt()),
               task,

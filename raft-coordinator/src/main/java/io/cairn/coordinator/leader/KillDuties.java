@@ -1,6 +1,6 @@
 package io.cairn.coordinator.leader;
 
-import io.cairn.coordinator.checkpoint.event.AgentKilled;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
 import io.cairn.coordinator.checkpoint.rules.ExclusionRules;
 import io.cairn.coordinator.checkpoint.rules.Slots;
@@ -29,7 +29,7 @@ final class KillDuties {
             kill ->
                 plan.offer(
                     new Action.Propose(
-                        ActionKey.of(ActionKey.Kind.LOG_KILL), new AgentKilled(kill))));
+                        ActionKey.of(ActionKey.Kind.LOG_KILL), new AgentEvent.AgentKilled(kill))));
     for (JobState job : state.jobs().values()) {
       if (job.status().hasLiveAttempt()) {
         plan.suspects().verdict(job).ifPresent(evidence -> stop(plan, job, evidence));

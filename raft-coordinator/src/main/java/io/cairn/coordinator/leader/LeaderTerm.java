@@ -1,6 +1,6 @@
 package io.cairn.coordinator.leader;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -177,7 +177,7 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
         .thenCompose(
             stamp ->
                 entries.propose(
-                    new Event.MetadataDurable(
+                    new CheckpointEvent.MetadataDurable(
                         action.job(), action.checkpoint(), stamp.length(), stamp.crc32c())));
   }
 
@@ -199,7 +199,8 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
         .thenCompose(
             done ->
                 entries.proposeLater(
-                    new Event.FilesDeleted(action.job(), action.segments(), action.checkpoints())));
+                    new CheckpointEvent.FilesDeleted(
+                        action.job(), action.segments(), action.checkpoints())));
   }
 
   @Override

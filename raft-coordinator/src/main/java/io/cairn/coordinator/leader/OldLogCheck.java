@@ -1,6 +1,7 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.OfJob;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -58,8 +59,7 @@ final class OldLogCheck {
         && (action instanceof Action.WritePending
             || action instanceof Action.Publish
             || action instanceof Action.Delete
-            || (action instanceof Action.Propose propose
-                && propose.event() instanceof Event.OfJob));
+            || (action instanceof Action.Propose propose && propose.event() instanceof OfJob));
   }
 
   /** Begins the next step if one is due. Returns the milliseconds until it wants to be called. */

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.rules.JobChange;
 import io.cairn.coordinator.checkpoint.rules.PendingDrain;
@@ -163,7 +164,7 @@ final class ShortageDuties {
                 .count();
         stop =
             Optional.of(
-                new Event.RestartJob("make-room-" + state.requests().next(), other.id(), WHO));
+                new JobEvent.RestartJob("make-room-" + state.requests().next(), other.id(), WHO));
       } else if (isSteady(other) && least(other) < needed(other)) {
         Optional<String> id =
             unusedId("give-way-" + other.id() + "-" + waiting.id() + "-" + waiting.attemptNumber());
@@ -234,6 +235,6 @@ final class ShortageDuties {
   private static Event rescale(String requestId, JobState job, JobGraph graph) {
     SortedMap<String, Integer> operators = new TreeMap<>();
     graph.operators().forEach(operator -> operators.put(operator.id(), operator.parallelism()));
-    return new Event.RescaleJob(requestId, job.id(), 0, operators, WHO);
+    return new JobEvent.RescaleJob(requestId, job.id(), 0, operators, WHO);
   }
 }

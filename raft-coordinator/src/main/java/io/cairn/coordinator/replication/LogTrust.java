@@ -1,6 +1,8 @@
 package io.cairn.coordinator.replication;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import java.util.List;
@@ -53,14 +55,14 @@ public final class LogTrust {
   }
 
   private static boolean showsTrust(Event event) {
-    return event instanceof Event.MetadataDurable || allocatesId(event);
+    return event instanceof CheckpointEvent.MetadataDurable || allocatesId(event);
   }
 
   private static boolean allocatesId(Event event) {
-    return event instanceof Event.CheckpointRequest
-        || event instanceof Event.StartAttempt
-        || event instanceof Event.SubmitJob
-        || event instanceof Event.RestoreJob
+    return event instanceof CheckpointEvent.CheckpointRequest
+        || event instanceof JobEvent.StartAttempt
+        || event instanceof JobEvent.SubmitJob
+        || event instanceof JobEvent.RestoreJob
         || event instanceof VersionEvent.ReturnToCut;
   }
 

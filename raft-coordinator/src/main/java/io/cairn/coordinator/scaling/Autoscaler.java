@@ -1,6 +1,7 @@
 package io.cairn.coordinator.scaling;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.rules.JobChange;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -132,7 +133,7 @@ public final class Autoscaler {
   }
 
   private static List<Event> events(ClusterState state, JobState job, Scaling scaling) {
-    Event measured = new Event.LoadMeasured(job.id(), job.attemptNumber(), scaling);
+    Event measured = new JobEvent.LoadMeasured(job.id(), job.attemptNumber(), scaling);
     if (scaling.step().isEmpty()) {
       return List.of(measured);
     }
@@ -150,6 +151,6 @@ public final class Autoscaler {
         .addKeyValue(LogFields.JOB, job.id().value())
         .log("rescaling {}: {}", job.spec().name(), scaling.reason());
     String requestId = WHO + "-" + job.id().value() + "-" + state.elapsedMillis();
-    return List.of(measured, new Event.RescaleJob(requestId, job.id(), 0, changed, WHO));
+    return List.of(measured, new JobEvent.RescaleJob(requestId, job.id(), 0, changed, WHO));
   }
 }

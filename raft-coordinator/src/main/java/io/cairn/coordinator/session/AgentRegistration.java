@@ -1,7 +1,6 @@
 package io.cairn.coordinator.session;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.AgentKilled;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.AgentKill;
@@ -163,7 +162,7 @@ final class AgentRegistration {
             .reported(
                 ProcessMessages.kill(new Placement(known.id(), known.incarnation()), end), state);
     return kill.proven() && state.hasLevel(RuleLevel.LOGGED_KILLS)
-        ? Optional.of(new AgentKilled(kill))
+        ? Optional.of(new AgentEvent.AgentKilled(kill))
         : Optional.empty();
   }
 

@@ -3,7 +3,7 @@ package io.cairn.coordinator.session;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
-import io.cairn.coordinator.checkpoint.event.JobHeld;
+import io.cairn.coordinator.checkpoint.event.OfJob;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent;
 import io.cairn.coordinator.checkpoint.rules.Change;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -48,9 +48,7 @@ final class PendingChanges {
         jobs.add(evicted.job());
       } else if (event instanceof OldLogEvent) {
         addChanged(change.before(), change.after());
-      } else if (event instanceof JobHeld held) {
-        jobs.add(held.job());
-      } else if (event instanceof Event.OfJob of && !change.isProgress()) {
+      } else if (event instanceof OfJob of && !change.isProgress()) {
         // a task's progress within a checkpoint does not change what agents are told about the job
         jobs.add(of.job());
       }

@@ -3,7 +3,9 @@ package io.cairn.coordinator.session;
 import com.google.protobuf.ByteString;
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.codec.AckRunCodec;
@@ -35,7 +37,7 @@ final class ReportEvents {
     checkCount(report.getStatusesCount() + report.getAcksCount() + report.getCommitsCount());
     List<Event> events = new ArrayList<>();
     for (TaskStatusUpdate status : report.getStatusesList()) {
-      Event.TaskStatusUpdate given = RecordCodec.decode(Event.TaskStatusUpdate.class, status);
+      JobEvent.TaskStatusUpdate given = RecordCodec.decode(JobEvent.TaskStatusUpdate.class, status);
       boolean ends = given.phase() == TaskPhase.FAILED;
       events.add(
           marked(given, status, formatLevel)
@@ -43,14 +45,14 @@ final class ReportEvents {
               .withStoreOutage(blamesStore(given, storeIsOut)));
     }
     for (CheckpointComplete ack : report.getAcksList()) {
-      events.add(RecordCodec.decode(Event.CheckpointComplete.class, ack));
+      events.add(RecordCodec.decode(CheckpointEvent.CheckpointComplete.class, ack));
     }
     for (ByteString run : report.getAckRunsList()) {
       events.add(AckRunCodec.decode(run.toByteArray()));
       checkCount(Batch.count(events));
     }
     for (SinkCommitted commit : report.getCommitsList()) {
-      events.add(RecordCodec.decode(Event.SinkCommitted.class, commit));
+      events.add(RecordCodec.decode(CheckpointEvent.SinkCommitted.class, commit));
     }
     checkCount(Batch.count(events));
     return events;
@@ -60,8 +62,8 @@ final class ReportEvents {
    * Marks the private parts of the texts. Below the format level of the marks, a coordinator of an
    * older release may read the event. The reason is then stored as that release would store it.
    */
-  private static Event.TaskStatusUpdate marked(
-      Event.TaskStatusUpdate event, TaskStatusUpdate status, int formatLevel) {
+  private static JobEvent.TaskStatusUpdate marked(
+      JobEvent.TaskStatusUpdate event, TaskStatusUpdate status, int formatLevel) {
     return formatLevel < SinceLevel.FAILURE_HISTORY
         ? event.withTexts(event.reason(), "")
         : event.withTexts(
@@ -74,7 +76,7 @@ final class ReportEvents {
    * for every failure. A job's own client of that store may fail with any text, and no checkpoint
    * could give the job its restarts back.
    */
-  private static boolean blamesStore(Event.TaskStatusUpdate status, boolean storeIsOut) {
+  private static boolean blamesStore(JobEvent.TaskStatusUpdate status, boolean storeIsOut) {
     return (status.phase() == TaskPhase.FAILED || status.phase() == TaskPhase.DECLINED)
         && (storeIsOut || StoreTrouble.namedIn(status.reason()).isPresent());
   }

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.coordinator.admin.views.ProgressQueries;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
@@ -110,7 +112,7 @@ public final class AdminFixture implements AutoCloseable {
             progress,
             new Observation(metrics, this::writeAudit, essential));
     server.start();
-    replica.applyAsOther(List.of(new Event.Bootstrap("cluster-1")));
+    replica.applyAsOther(List.of(new MemberEvent.Bootstrap("cluster-1")));
     replica.applyAsOther(List.of(new MemberEvent.LeaderStarted(1, "c1")));
     replica.takeLeadership();
   }
@@ -197,7 +199,7 @@ public final class AdminFixture implements AutoCloseable {
     Placement place = new Placement(new AgentId("a1"), new Incarnation(1));
     replica.applyAsOther(
         List.of(
-            new Event.StartAttempt(
+            new JobEvent.StartAttempt(
                 id, Attempt.NONE, CheckpointId.NONE, Collections.nCopies(tasks, place))));
     for (int task = 0; task < tasks; task++) {
       status(id.value(), task, TaskPhase.RUNNING, 0);
@@ -208,7 +210,8 @@ public final class AdminFixture implements AutoCloseable {
   public void status(long job, int task, TaskPhase phase, long checkpoint) {
     CheckpointId cut = checkpoint == 0 ? CheckpointId.NONE : new CheckpointId(checkpoint);
     replica.applyAsOther(
-        List.of(new Event.TaskStatusUpdate(new JobId(job), new Attempt(1), task, phase, cut, "")));
+        List.of(
+            new JobEvent.TaskStatusUpdate(new JobId(job), new Attempt(1), task, phase, cut, "")));
   }
 
   /** All acks of a checkpoint, the slowest last, and its completion. */
@@ -216,7 +219,7 @@ public final class AdminFixture implements AutoCloseable {
     List<Event> acks = new ArrayList<>();
     for (int task = 0; task < tasks; task++) {
       acks.add(
-          new Event.CheckpointComplete(
+          new CheckpointEvent.CheckpointComplete(
               new JobId(job),
               new Attempt(1),
               task,
@@ -228,7 +231,9 @@ public final class AdminFixture implements AutoCloseable {
       replica.applyAsOther(acks.subList(from, Math.min(tasks, from + 500)));
     }
     replica.applyAsOther(
-        List.of(new Event.MetadataDurable(new JobId(job), new CheckpointId(checkpoint), 100, 1)));
+        List.of(
+            new CheckpointEvent.MetadataDurable(
+                new JobId(job), new CheckpointId(checkpoint), 100, 1)));
   }
 
   @Override

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
@@ -70,7 +72,7 @@ class AdminServerTest {
             replica, new SilentGroup(replica), new CurrentMembership(membership, replica::state));
     server = AdminFixture.open(ANY, cluster, blobs, orphans);
     server.start();
-    replica.applyAsOther(List.of(new Event.Bootstrap("cluster-1")));
+    replica.applyAsOther(List.of(new MemberEvent.Bootstrap("cluster-1")));
     replica.takeLeadership();
   }
 
@@ -123,12 +125,12 @@ class AdminServerTest {
     Placement place = new Placement(new AgentId("a1"), new Incarnation(1));
     replica.applyAsOther(
         List.of(
-            new Event.StartAttempt(
+            new JobEvent.StartAttempt(
                 id, Attempt.NONE, CheckpointId.NONE, Collections.nCopies(3, place))));
     for (int task = 0; task < 3; task++) {
       replica.applyAsOther(
           List.of(
-              new Event.TaskStatusUpdate(
+              new JobEvent.TaskStatusUpdate(
                   id, new Attempt(1), task, TaskPhase.RUNNING, CheckpointId.NONE, "")));
     }
     return job;
@@ -254,10 +256,10 @@ class AdminServerTest {
     for (int task = 0; task < 3; task++) {
       replica.applyAsOther(
           List.of(
-              new Event.CheckpointComplete(
+              new CheckpointEvent.CheckpointComplete(
                   id, new Attempt(1), task, cut, handle, SnapshotStats.NONE)));
     }
-    replica.applyAsOther(List.of(new Event.MetadataDurable(id, cut, 100, 1)));
+    replica.applyAsOther(List.of(new CheckpointEvent.MetadataDurable(id, cut, 100, 1)));
   }
 
   @Test

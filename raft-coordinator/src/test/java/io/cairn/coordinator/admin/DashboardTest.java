@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.coordinator.admin.views.EventStream;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.cluster.Cluster;
@@ -58,7 +58,7 @@ class DashboardTest {
             replica, new SilentGroup(replica), new CurrentMembership(membership, replica::state));
     server = AdminFixture.open(any, cluster, blobs, orphans);
     server.start();
-    replica.applyAsOther(List.of(new Event.Bootstrap("cluster-1")));
+    replica.applyAsOther(List.of(new MemberEvent.Bootstrap("cluster-1")));
     replica.takeLeadership();
   }
 

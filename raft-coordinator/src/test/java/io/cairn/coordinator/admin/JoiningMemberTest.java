@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.leader.files.OrphanSweep;
 import io.cairn.coordinator.replication.ClusterMember;
@@ -67,7 +67,7 @@ class JoiningMemberTest {
         AdminFixture.open(
             new HostPort(HERE, 0), new Cluster(replica, group, members), blobs, orphans);
     server.start();
-    replica.applyAsOther(List.of(new Event.Bootstrap("cluster-1")));
+    replica.applyAsOther(List.of(new MemberEvent.Bootstrap("cluster-1")));
     replica.takeLeadership();
     newcomer = HttpServer.create(new HostPort(HERE, 0).resolve(), 0);
     newcomer.createContext("/", this::describeItself);

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -65,7 +66,7 @@ class LibrariesTest {
     assertEquals("format-level", refusal.path("code").asText());
     String detail = refusal.path("detail").asText();
     assertTrue(detail.startsWith("a job with libraries needs format level 10, but"), detail);
-    Event event = new Event.SubmitJob("r", stored(0, "a"));
+    Event event = new JobEvent.SubmitJob("r", stored(0, "a"));
     assertEquals(SinceLevel.LIBRARIES, RequiredLevel.of(event).level());
   }
 
@@ -124,7 +125,7 @@ class LibrariesTest {
     assertEquals(library("a", 0).path(), planned);
 
     // A submission that found the file before the plan was made reaches the log only now.
-    admin.replica.applyAsOther(List.of(new Event.SubmitJob("slow", stored(0, "a"))));
+    admin.replica.applyAsOther(List.of(new JobEvent.SubmitJob("slow", stored(0, "a"))));
     assertNull(admin.replica.state().jobNamed("stored"));
 
     assertEquals("no-such-library", submit("again", "a").json().path("code").asText());
@@ -260,7 +261,7 @@ class LibrariesTest {
   private void submitOthers(int count) {
     for (int i = 0; i < count; i++) {
       String name = "other-" + requests++;
-      admin.replica.applyAsOther(List.of(new Event.SubmitJob(name, Samples.sourceOnly(name))));
+      admin.replica.applyAsOther(List.of(new JobEvent.SubmitJob(name, Samples.sourceOnly(name))));
     }
   }
 

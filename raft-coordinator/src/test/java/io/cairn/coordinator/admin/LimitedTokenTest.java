@@ -11,6 +11,7 @@ import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.SeveralJobs;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -179,7 +180,7 @@ class LimitedTokenTest {
   void noRouteQuotesTheRecordsOfAnotherPool() throws Exception {
     for (String name : List.of("theirs", "ours")) {
       String error = PrivateText.ofError("NumberFormatException: record-of-" + name);
-      var failure = (Event.TaskStatusUpdate) history.report(name, 1, TaskPhase.FAILED, 0);
+      var failure = (JobEvent.TaskStatusUpdate) history.report(name, 1, TaskPhase.FAILED, 0);
       history.begin(name, CheckpointKind.PERIODIC).then(failure.withTexts(error, error));
       access
           .admin

@@ -15,7 +15,7 @@ import io.cairn.admin.answer.GraphInfo;
 import io.cairn.admin.answer.SavepointInfo;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.SeveralJobs;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.ClusterLimits;
@@ -182,7 +182,7 @@ class NameHistoryRoutesTest {
   @Test
   void theLeaderDoesNotRefuseWhatTheOldRulesHaveAnswered() throws Exception {
     SeveralJobs history = SeveralJobs.atLevel(12, 40);
-    history.then(new Event.SubmitJob("first", SHOP, RestoreWish.continuing(List.of())));
+    history.then(new JobEvent.SubmitJob("first", SHOP, RestoreWish.continuing(List.of())));
     replay(history.run("shop", "a1").checkpoint("shop").stop("shop", "last").delete(FIRST, "last"));
     JobRequest plain = request(Restore.CONTINUE, Map.of());
     assertEquals(1, client.withRequestId("first").submit(plain).jobId());

@@ -9,7 +9,9 @@ import io.cairn.admin.answer.FailureInfo;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.LogLine;
 import io.cairn.api.SinceLevel;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.Placement;
@@ -79,7 +81,7 @@ class ViewerPrivacyTest {
 
   private void report(int attempt, TaskPhase phase, long checkpoint, String reason, String trace) {
     apply(
-        new Event.TaskStatusUpdate(
+        new JobEvent.TaskStatusUpdate(
                 JOB, new Attempt(attempt), 1, phase, new CheckpointId(checkpoint), "")
             .withTexts(reason, trace));
   }
@@ -87,11 +89,11 @@ class ViewerPrivacyTest {
   private void restart(int after) {
     Placement place = new Placement(new AgentId("a1"), new Incarnation(1));
     apply(
-        new Event.StartAttempt(
+        new JobEvent.StartAttempt(
             JOB, new Attempt(after), CheckpointId.NONE, Collections.nCopies(2, place)));
     for (int task = 0; task < 2; task++) {
       apply(
-          new Event.TaskStatusUpdate(
+          new JobEvent.TaskStatusUpdate(
               JOB, new Attempt(after + 1), task, TaskPhase.RUNNING, CheckpointId.NONE, ""));
     }
   }
@@ -102,7 +104,7 @@ class ViewerPrivacyTest {
     boolean marks = level >= SinceLevel.FAILURE_HISTORY;
     UnaryOperator<String> stored = marks ? PrivateText::ofError : text -> text;
     String marked = PrivateText.ofError(ERROR);
-    Event checkpoint = new Event.CheckpointRequest(JOB, CheckpointKind.PERIODIC, "");
+    Event checkpoint = new CheckpointEvent.CheckpointRequest(JOB, CheckpointKind.PERIODIC, "");
     admin.run(1);
     apply(checkpoint);
     report(1, TaskPhase.DECLINED, 1, stored.apply("the local snapshot failed: " + ERROR), "");

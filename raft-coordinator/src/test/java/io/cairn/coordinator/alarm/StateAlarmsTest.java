@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
@@ -115,7 +115,7 @@ class StateAlarmsTest {
     Scenario failed =
         Scenario.running(JOB)
             .then(
-                new Event.TaskStatusUpdate(
+                new JobEvent.TaskStatusUpdate(
                     new JobId(1),
                     new Attempt(1),
                     0,
@@ -283,7 +283,7 @@ class StateAlarmsTest {
     Scenario scenario = Scenario.running(JOB);
     for (int attempt = 1; !scenario.job().status().isEnded(); attempt++) {
       scenario.then(
-          new Event.TaskStatusUpdate(
+          new JobEvent.TaskStatusUpdate(
               scenario.job().id(),
               scenario.job().attemptNumber(),
               0,
@@ -306,14 +306,14 @@ class StateAlarmsTest {
     assertEquals(
         "critical orders: has FAILED for good; read/0 failed: IllegalStateException: no more",
         after(100_000, scenario));
-    scenario.then(new Event.SubmitJob("again", JOB));
+    scenario.then(new JobEvent.SubmitJob("again", JOB));
     assertEquals("warning orders: is SUBMITTED; ", after(1, scenario));
   }
 
   @Test
   void aJobThatFailedAndIsCancelledHasBeenSeen() {
     Scenario scenario = failed().then(new MemberEvent.FormatRaised(3));
-    scenario.then(new Event.StopJob("seen", scenario.job().id(), StopMode.CANCEL));
+    scenario.then(new JobEvent.StopJob("seen", scenario.job().id(), StopMode.CANCEL));
     assertEquals("", after(100_000, scenario));
   }
 

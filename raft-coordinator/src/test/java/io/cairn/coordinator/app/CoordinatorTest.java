@@ -12,7 +12,7 @@ import io.cairn.admin.answer.MemberHealth;
 import io.cairn.admin.answer.MembershipInfo;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.replication.Await;
@@ -288,7 +288,7 @@ class CoordinatorTest {
                   leader.leadership().readyTerm().orElseThrow(),
                   List.of(
                       Samples.register("a1", "n", 1),
-                      new Event.SubmitJob("one", Samples.sourceOnly("one")),
+                      new JobEvent.SubmitJob("one", Samples.sourceOnly("one")),
                       Samples.start(1, 0, 0, 1, Scenario.PLACE),
                       Samples.status(1, 1, 0, TaskPhase.RUNNING, 0),
                       Samples.request(1, CheckpointKind.MANUAL, "first"),

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
 import io.cairn.coordinator.checkpoint.state.BadRecordOverride.Action;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
@@ -22,12 +23,12 @@ class BadRecordsTest {
       new BadRecordOverride("read", Action.SKIP, 7, "ada");
 
   private static Event set(String requestId, BadRecordOverride override) {
-    return new Event.BadRecordsOverridden(requestId, ONE, override);
+    return new JobEvent.BadRecordsOverridden(requestId, ONE, override);
   }
 
   private static Scenario cancelledWithAnOverride() {
     return Scenario.running(JOB)
-        .then(new Event.StopJob("stop", ONE, StopMode.CANCEL))
+        .then(new JobEvent.StopJob("stop", ONE, StopMode.CANCEL))
         .then(set("skip", SKIP));
   }
 
@@ -58,7 +59,7 @@ class BadRecordsTest {
 
   @Test
   void theSameCodeInheritsIt() {
-    Scenario scenario = cancelledWithAnOverride().then(new Event.SubmitJob("again", JOB));
+    Scenario scenario = cancelledWithAnOverride().then(new JobEvent.SubmitJob("again", JOB));
 
     assertEquals(List.of(SKIP), scenario.state().existing(new JobId(2)).badRecords());
   }
@@ -66,7 +67,7 @@ class BadRecordsTest {
   @Test
   void otherCodeDecidesForItself() {
     Scenario scenario =
-        cancelledWithAnOverride().then(new Event.SubmitJob("other", Samples.apart("job", 2)));
+        cancelledWithAnOverride().then(new JobEvent.SubmitJob("other", Samples.apart("job", 2)));
 
     assertEquals(List.of(), scenario.state().existing(new JobId(2)).badRecords());
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
@@ -67,13 +68,14 @@ class BeginsAgainTest {
   void nobodyCanAskForEmptyCheckpoints() {
     String wayOut = "execution.checkpointing.interval";
     assertRefused(
-        Scenario.bootstrapped(), new Event.SubmitJob("s", withInterval(MARKED, 1_000)), wayOut);
+        Scenario.bootstrapped(), new JobEvent.SubmitJob("s", withInterval(MARKED, 1_000)), wayOut);
     Scenario scenario = running(MARKED);
     assertRefused(scenario, Samples.request(1, CheckpointKind.MANUAL, "m"), wayOut);
     var goal = new TreeMap<>(Map.of(Setting.RECOVERY_GOAL_MILLIS, 30_000L));
-    assertRefused(scenario, new Event.SettingsChanged("g", new JobId(1), "ada", 0, goal), wayOut);
+    assertRefused(
+        scenario, new JobEvent.SettingsChanged("g", new JobId(1), "ada", 0, goal), wayOut);
     var request = new UpgradeRequest(MARKED, List.of(FIRST), goal, 20_000, "ada");
-    assertRefused(scenario, new Event.UpgradeJob("u", new JobId(1), request), wayOut);
+    assertRefused(scenario, new VersionEvent.UpgradeJob("u", new JobId(1), request), wayOut);
     assertTrue(scenario.then(Samples.savepoint(1, "kept", "p")).last().isAccepted());
   }
 
@@ -98,23 +100,23 @@ class BeginsAgainTest {
   @Test
   void aJobKeepsItsStateAfterASavepointButNotAfterAnEmptyCheckpoint() {
     Scenario saved = running(MARKED);
-    saved.then(new Event.StopJob("stop", new JobId(1), StopMode.SAVEPOINT, "last", "ada"));
+    saved.then(new JobEvent.StopJob("stop", new JobId(1), StopMode.SAVEPOINT, "last", "ada"));
     cut(saved, CheckpointKind.FINAL_SAVEPOINT);
     assertFalse(continued(saved).beginsAgain());
 
     Scenario cancelled = running(MARKED);
     upgrade(cancelled, MARKED, FIRST);
-    cancelled.then(new Event.StopJob("stop", new JobId(1), StopMode.CANCEL));
+    cancelled.then(new JobEvent.StopJob("stop", new JobId(1), StopMode.CANCEL));
     assertTrue(continued(cancelled).beginsAgain());
   }
 
   @Test
   void aVersionThatReturnsToItsSavepointKeepsThatState() {
     Scenario scenario = running(MARKED);
-    scenario.then(new Event.StopJob("stop", new JobId(1), StopMode.SAVEPOINT, "last", "ada"));
+    scenario.then(new JobEvent.StopJob("stop", new JobId(1), StopMode.SAVEPOINT, "last", "ada"));
     cut(scenario, CheckpointKind.FINAL_SAVEPOINT);
     JobSpec next = Samples.withJar(withInterval(KEEPING, 1_000), '2');
-    scenario.then(new Event.SubmitJob("next", next, RestoreWish.continuing(List.of())));
+    scenario.then(new JobEvent.SubmitJob("next", next, RestoreWish.continuing(List.of())));
     scenario.then(new VersionEvent.ReturnToCut("back", new JobId(2), 1, "ada"));
     JobSpec back = scenario.state().existing(new JobId(2)).spec();
     assertTrue(back.hasCodeOf(MARKED));
@@ -122,7 +124,7 @@ class BeginsAgainTest {
   }
 
   private static JobGraph continued(Scenario scenario) {
-    scenario.then(new Event.SubmitJob("again", MARKED, RestoreWish.continuing(List.of())));
+    scenario.then(new JobEvent.SubmitJob("again", MARKED, RestoreWish.continuing(List.of())));
     return scenario.state().existing(new JobId(2)).spec().graph();
   }
 }

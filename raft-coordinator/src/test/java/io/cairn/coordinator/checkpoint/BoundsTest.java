@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -56,7 +57,7 @@ class BoundsTest {
       scenario.completed(1, id);
       if (id > retained) {
         List<CheckpointId> over = List.of(new CheckpointId(id - retained));
-        scenario.then(new Event.FilesDeleted(new JobId(1), List.of(), over));
+        scenario.then(new CheckpointEvent.FilesDeleted(new JobId(1), List.of(), over));
       }
     }
     assertEquals(50, scenario.job().checkpoints().size());
@@ -67,7 +68,7 @@ class BoundsTest {
   void rememberedRequestsAreBounded() {
     Scenario scenario = Scenario.bootstrapped();
     for (int i = 0; i < ClusterLimits.USUAL.requests() + 100; i++) {
-      scenario.then(new Event.StopJob("r" + i, new JobId(1), StopMode.CANCEL));
+      scenario.then(new JobEvent.StopJob("r" + i, new JobId(1), StopMode.CANCEL));
     }
     RequestLog requests = scenario.state().requests();
     assertEquals(ClusterLimits.USUAL.requests(), requests.answers().size());
@@ -90,7 +91,7 @@ class BoundsTest {
     Scenario scenario =
         Scenario.bootstrapped()
             .then(Samples.register("a3", "n3", 10_000))
-            .then(new Event.SubmitJob("s", Samples.spec("big", graph, Samples.POLICY)));
+            .then(new JobEvent.SubmitJob("s", Samples.spec("big", graph, Samples.POLICY)));
     Placement place = new Placement(new AgentId("a3"), new Incarnation(3));
     scenario.then(Samples.start(1, 0, 0, 10_000, place)).allRunning(1);
     scenario.then(Samples.request(1, CheckpointKind.PERIODIC, ""));

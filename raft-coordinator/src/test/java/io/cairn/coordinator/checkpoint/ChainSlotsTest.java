@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
@@ -105,7 +106,7 @@ final class ChainSlotsTest {
   void eachPieceOfAChainThatWasSpreadEarlierTakesASlot() {
     Scenario s = submitted(7, job(1, READ_MAP, MAP_WRITE));
     s.then(
-            new Event.StartAttempt(
+            new JobEvent.StartAttempt(
                 s.job().id(),
                 Attempt.NONE,
                 CheckpointId.NONE,
@@ -126,11 +127,11 @@ final class ChainSlotsTest {
   void aRescaleNeedsASlotForEachChain() {
     Scenario s =
         Scenario.running(job(1, READ_MAP, MAP_WRITE)).then(new MemberEvent.FormatRaised(8));
-    s.then(new Event.RescaleJob("r1", s.job().id(), 81, new TreeMap<>(), "ada"));
+    s.then(new JobEvent.RescaleJob("r1", s.job().id(), 81, new TreeMap<>(), "ada"));
     assertTrue(
         s.last().reason().startsWith("81 slots are needed, 80 are there"), s.last().reason());
     assertTrue(
-        s.then(new Event.RescaleJob("r2", s.job().id(), 80, new TreeMap<>(), "ada"))
+        s.then(new JobEvent.RescaleJob("r2", s.job().id(), 80, new TreeMap<>(), "ada"))
             .last()
             .isAccepted());
   }

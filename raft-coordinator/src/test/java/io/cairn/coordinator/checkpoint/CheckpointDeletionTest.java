@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
@@ -37,7 +38,8 @@ class CheckpointDeletionTest {
 
   private SeveralJobs delete(long checkpoint, boolean force) {
     return cluster.then(
-        new CheckpointsDeleted("delete-" + ++requests, ONE, new CheckpointId(checkpoint), force));
+        new CheckpointEvent.CheckpointsDeleted(
+            "delete-" + ++requests, ONE, new CheckpointId(checkpoint), force));
   }
 
   private List<Long> left() {
@@ -118,7 +120,7 @@ class CheckpointDeletionTest {
 
   @Test
   void aFinishedJobNeedsNoCheckpointAndItsNameStillKnowsThatTheInputHasEnded() {
-    cluster.then(new Event.StopJob("drain", ONE, StopMode.DRAIN)).accepted();
+    cluster.then(new JobEvent.StopJob("drain", ONE, StopMode.DRAIN)).accepted();
     cluster.eachTask("shop", task -> cluster.report("shop", task, TaskPhase.END_OF_INPUT, 0));
     cluster.begin("shop", CheckpointKind.FINAL).complete("shop");
     cluster.eachTask("shop", task -> Samples.committed(1, 1, task, 4));
@@ -151,7 +153,7 @@ class CheckpointDeletionTest {
 
   @Test
   void aRepeatedRequestGetsItsFirstAnswer() {
-    Event request = new CheckpointsDeleted("once", ONE, new CheckpointId(1), false);
+    Event request = new CheckpointEvent.CheckpointsDeleted("once", ONE, new CheckpointId(1), false);
 
     cluster.cancel("shop").then(request).accepted().then(request).accepted();
 

@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -32,14 +34,14 @@ class ContinuationTest {
   private static final JobId TWO = new JobId(2);
 
   private static Event again(JobSpec spec, String requestId, String... dropped) {
-    return new Event.SubmitJob(requestId, spec, RestoreWish.continuing(List.of(dropped)));
+    return new JobEvent.SubmitJob(requestId, spec, RestoreWish.continuing(List.of(dropped)));
   }
 
   private static Scenario cancelled() {
     return Scenario.running(JOB)
         .completed(1, 1)
         .completed(1, 2)
-        .then(new Event.StopJob("stop", ONE, StopMode.CANCEL));
+        .then(new JobEvent.StopJob("stop", ONE, StopMode.CANCEL));
   }
 
   private static String refusal(Scenario scenario, Outcome.Code code) {
@@ -76,7 +78,7 @@ class ContinuationTest {
             .then(savepoint(1, "last", "s"))
             .allAcked(1, 2)
             .then(durable(1, 2))
-            .then(new Event.StopJob("stop", ONE, StopMode.CANCEL))
+            .then(new JobEvent.StopJob("stop", ONE, StopMode.CANCEL))
             .then(again(JOB, "b"));
     assertEquals(
         new RestoreOrigin(ONE, new CheckpointId(2), new TreeSet<>(), false),
@@ -97,7 +99,7 @@ class ContinuationTest {
     scenario =
         cancelled()
             .then(again(JOB, "b"))
-            .then(new Event.StopJob("stop-2", TWO, StopMode.CANCEL))
+            .then(new JobEvent.StopJob("stop-2", TWO, StopMode.CANCEL))
             .then(again(JOB, "c"));
     assertEquals(
         new RestoreOrigin(ONE, new CheckpointId(2), new TreeSet<>(), false),
@@ -111,13 +113,13 @@ class ContinuationTest {
             .then(savepoint(1, "only", "s"))
             .allAcked(1, 1)
             .then(durable(1, 1))
-            .then(new Event.StopJob("stop", ONE, StopMode.CANCEL))
+            .then(new JobEvent.StopJob("stop", ONE, StopMode.CANCEL))
             .then(again(JOB, "b"))
-            .then(new Event.SavepointDeleted("d", ONE, "only", "bob"));
+            .then(new CheckpointEvent.SavepointDeleted("d", ONE, "only", "bob"));
     assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("restores from"));
     scenario
-        .then(new Event.StopJob("stop-2", TWO, StopMode.CANCEL))
-        .then(new Event.SavepointDeleted("e", ONE, "only", "bob"))
+        .then(new JobEvent.StopJob("stop-2", TWO, StopMode.CANCEL))
+        .then(new CheckpointEvent.SavepointDeleted("e", ONE, "only", "bob"))
         .then(again(JOB, "c"));
     assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("is gone; begin afresh"));
   }
@@ -149,7 +151,7 @@ class ContinuationTest {
     assertEquals(JobStatus.FINISHED, scenario.job().status());
     scenario.then(again(JOB, "b"));
     assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("end of its input"));
-    scenario.then(new Event.SubmitJob("c", JOB));
+    scenario.then(new JobEvent.SubmitJob("c", JOB));
     assertTrue(scenario.last().isAccepted());
   }
 }

@@ -2,6 +2,7 @@ package io.cairn.coordinator.checkpoint;
 
 import static io.cairn.coordinator.checkpoint.Invariants.require;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
@@ -43,7 +44,7 @@ final class FileInvariants {
             || !old.files().lacks(newest.segments()),
         "checkpoint " + job.newestCompleted() + " is COMPLETED on files that are gone");
     List<SegmentPath> deleted =
-        event instanceof Event.FilesDeleted files ? files.segments() : List.of();
+        event instanceof CheckpointEvent.FilesDeleted files ? files.segments() : List.of();
     for (SegmentPath path : old.files().condemned().all()) {
       require(
           job.files().condemned().contains(path) || deleted.contains(path), path + " was pardoned");

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.member.CounterFloors;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -50,7 +51,7 @@ class ForeignRestoreTest {
   }
 
   private static Event restore(String request, String name, ForeignCheckpoint from) {
-    return new Event.RestoreJob(request, Samples.pipeline(name, 2), from);
+    return new JobEvent.RestoreJob(request, Samples.pipeline(name, 2), from);
   }
 
   private static Scenario restored() {
@@ -87,7 +88,7 @@ class ForeignRestoreTest {
     assertEquals(Outcome.Code.CONFLICT, rejected.code());
     assertTrue(rejected.reason().contains("twice"), rejected.reason());
     scenario
-        .then(new Event.StopJob("s", new JobId(31), StopMode.CANCEL))
+        .then(new JobEvent.StopJob("s", new JobId(31), StopMode.CANCEL))
         .then(restore("r3", "other", foreign(6)));
     assertInstanceOf(Outcome.Accepted.class, scenario.last());
   }

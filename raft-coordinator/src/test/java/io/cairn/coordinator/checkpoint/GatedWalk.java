@@ -18,7 +18,7 @@ public final class GatedWalk {
   public GatedWalk(long seed, int level) {
     this.source = new RandomEvents(seed);
     this.level = level;
-    apply(new Event.Bootstrap("cluster-1"));
+    apply(new MemberEvent.Bootstrap("cluster-1"));
     apply(new MemberEvent.FormatRaised(level));
   }
 

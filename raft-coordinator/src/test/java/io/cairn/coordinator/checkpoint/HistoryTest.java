@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -36,7 +38,7 @@ class HistoryTest {
     Placement place = new Placement(new AgentId("a3"), new Incarnation(3));
     for (int job = 1; job <= jobs; job++) {
       scenario
-          .then(new Event.SubmitJob("s" + job, Samples.sourceOnly("job" + job)))
+          .then(new JobEvent.SubmitJob("s" + job, Samples.sourceOnly("job" + job)))
           .then(Samples.start(job, 0, 0, 1, place))
           .then(Samples.status(job, 1, 0, TaskPhase.RUNNING, 0));
     }
@@ -54,7 +56,9 @@ class HistoryTest {
       scenario
           .then(Samples.request(job, CheckpointKind.PERIODIC, ""))
           .then(Samples.abort(job, id, AbortReason.PERSON))
-          .then(new Event.FilesDeleted(new JobId(job), List.of(), List.of(new CheckpointId(id))));
+          .then(
+              new CheckpointEvent.FilesDeleted(
+                  new JobId(job), List.of(), List.of(new CheckpointId(id))));
     }
   }
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.rules.HoldRules;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
@@ -39,8 +39,8 @@ class HoldTest {
     return restoring(JOB).then(status(1, 2, 1, TaskPhase.FAILED, 2));
   }
 
-  private static Event.RestartJob back(long checkpoint) {
-    return new Event.RestartJob("back-" + checkpoint, ONE, "ada", new CheckpointId(checkpoint));
+  private static JobEvent.RestartJob back(long checkpoint) {
+    return new JobEvent.RestartJob("back-" + checkpoint, ONE, "ada", new CheckpointId(checkpoint));
   }
 
   private static String refusal(Scenario scenario, Outcome.Code code) {
@@ -62,7 +62,7 @@ class HoldTest {
     assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("until a person decides"));
     Walk.checkRoundTrip(scenario.state());
 
-    scenario.then(new Event.RestartJob("again", ONE, "ada"));
+    scenario.then(new JobEvent.RestartJob("again", ONE, "ada"));
     assertEquals(JobStatus.RESTARTING, scenario.job().status());
     assertEquals(0, scenario.job().budget().failuresInRow());
     scenario.then(start(1, 2, 2, 3, Scenario.PLACE)).allRunning(3);
@@ -133,7 +133,7 @@ class HoldTest {
 
   @Test
   void aHeldJobCanBeCancelled() {
-    Scenario scenario = held().then(new Event.StopJob("x", ONE, StopMode.CANCEL));
+    Scenario scenario = held().then(new JobEvent.StopJob("x", ONE, StopMode.CANCEL));
     assertEquals(JobStatus.CANCELLED, scenario.job().status());
     assertFalse(scenario.checkpoint(2).status().isUnfinished());
   }
@@ -143,7 +143,7 @@ class HoldTest {
     Scenario scenario =
         Scenario.running(JOB)
             .completed(1, 1)
-            .then(new Event.StopJob("s", ONE, StopMode.SAVEPOINT, "last", "ada"))
+            .then(new JobEvent.StopJob("s", ONE, StopMode.SAVEPOINT, "last", "ada"))
             .then(Samples.request(1, CheckpointKind.FINAL_SAVEPOINT, ""))
             .allAcked(1, 2)
             .then(Samples.durable(1, 2))

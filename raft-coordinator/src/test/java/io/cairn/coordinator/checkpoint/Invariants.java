@@ -1,8 +1,9 @@
 package io.cairn.coordinator.checkpoint;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
@@ -75,7 +76,7 @@ final class Invariants {
     }
     SavepointInvariants.checkOrigins(after);
     require(after.requests().answers().size() <= after.limits().requests(), "too many requests");
-    if (!(event instanceof CheckpointsDeleted)) {
+    if (!(event instanceof CheckpointEvent.CheckpointsDeleted)) {
       HistoryInvariants.check(before, after);
     }
   }
@@ -98,13 +99,13 @@ final class Invariants {
   }
 
   private static @Nullable String requestKey(Event event) {
-    if (event instanceof Event.SubmitJob submit) {
+    if (event instanceof JobEvent.SubmitJob submit) {
       return "submit " + submit.requestId();
     }
-    if (event instanceof Event.StopJob stop) {
+    if (event instanceof JobEvent.StopJob stop) {
       return "stop " + stop.requestId();
     }
-    if (event instanceof Event.SettingsChanged change) {
+    if (event instanceof JobEvent.SettingsChanged change) {
       return "settings " + change.requestId();
     }
     if (event instanceof AgentEvent.AgentDraining drain) {
@@ -113,17 +114,17 @@ final class Invariants {
     if (event instanceof AgentEvent.AgentRemoved removed) {
       return "agent-removal " + removed.requestId();
     }
-    if (event instanceof Event.SavepointDeleted deleted) {
+    if (event instanceof CheckpointEvent.SavepointDeleted deleted) {
       return "savepoint-deletion " + deleted.requestId();
     }
-    if (event instanceof Event.CheckpointRequest request
+    if (event instanceof CheckpointEvent.CheckpointRequest request
         && request.kind() == CheckpointKind.SAVEPOINT) {
       return "savepoint " + request.requestId();
     }
-    if (event instanceof Event.AbortCheckpoint abort && !abort.requestId().isEmpty()) {
+    if (event instanceof CheckpointEvent.AbortCheckpoint abort && !abort.requestId().isEmpty()) {
       return "abort " + abort.requestId();
     }
-    return event instanceof Event.CheckpointRequest request
+    return event instanceof CheckpointEvent.CheckpointRequest request
             && request.kind() == CheckpointKind.MANUAL
         ? "checkpoint " + request.requestId()
         : null;

@@ -3,6 +3,7 @@ package io.cairn.coordinator.checkpoint;
 import static io.cairn.coordinator.checkpoint.Invariants.require;
 import static io.cairn.coordinator.checkpoint.Invariants.same;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
@@ -242,8 +243,8 @@ final class JobInvariants {
 
   private static void checkNewAck(
       @Nullable JobState oldJob, CheckpointState was, Event event, TaskProgress row) {
-    require(event instanceof Event.CheckpointComplete, "an ack out of nothing");
-    Event.CheckpointComplete ack = (Event.CheckpointComplete) event;
+    require(event instanceof CheckpointEvent.CheckpointComplete, "an ack out of nothing");
+    CheckpointEvent.CheckpointComplete ack = (CheckpointEvent.CheckpointComplete) event;
     require(ack.task() == row.task() && ack.checkpoint().equals(was.id()), "another task's ack");
     require(
         oldJob != null

@@ -1,7 +1,9 @@
 package io.cairn.coordinator.checkpoint;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.rules.JobChange;
 import io.cairn.coordinator.checkpoint.rules.Slots;
@@ -52,10 +54,10 @@ final class JobMoves {
       return ofScale;
     }
     if (random.nextInt(400) == 0) {
-      return new Event.StopJob(requestId, job.id(), StopMode.CANCEL);
+      return new JobEvent.StopJob(requestId, job.id(), StopMode.CANCEL);
     }
     if (random.nextInt(200) == 0) {
-      return new Event.StopJob(requestId, job.id(), StopMode.DRAIN);
+      return new JobEvent.StopJob(requestId, job.id(), StopMode.DRAIN);
     }
     if (random.nextInt(25) == 0 && hasGarbage()) {
       return deletion();
@@ -81,7 +83,7 @@ final class JobMoves {
   private Event waiting() {
     AttemptState moved = job.attempt();
     if (moved != null && moved.status() == AttemptStatus.ENDED && random.nextInt(4) == 0) {
-      return new Event.RestartJob(requestId, job.id(), "ada");
+      return new JobEvent.RestartJob(requestId, job.id(), "ada");
     }
     return random.nextInt(3) == 0 ? start() : aboutCheckpoints();
   }
@@ -116,7 +118,7 @@ final class JobMoves {
       return start();
     }
     if (dice == 1) {
-      return new Event.StopJob(requestId, job.id(), StopMode.CANCEL);
+      return new JobEvent.StopJob(requestId, job.id(), StopMode.CANCEL);
     }
     if (dice > 5) {
       return aboutCheckpoints();
@@ -125,7 +127,7 @@ final class JobMoves {
     boolean newest = dice == 2 || completed.isEmpty();
     CheckpointId from =
         newest ? CheckpointId.NONE : completed.get(random.nextInt(completed.size())).id();
-    return new Event.RestartJob(requestId, job.id(), "ada", from);
+    return new JobEvent.RestartJob(requestId, job.id(), "ada", from);
   }
 
   private Event running() {
@@ -177,7 +179,8 @@ final class JobMoves {
 
   private Event lossOfAgent() {
     if (random.nextInt(3) == 0) {
-      Event.TaskStatusUpdate said = (Event.TaskStatusUpdate) status(TaskPhase.FAILED, anyTask());
+      JobEvent.TaskStatusUpdate said =
+          (JobEvent.TaskStatusUpdate) status(TaskPhase.FAILED, anyTask());
       return said.with(SalvageWait.OFFERED);
     }
     Placement host = job.attempt().placement().get(anyTask());
@@ -209,7 +212,7 @@ final class JobMoves {
       return start();
     }
     if (dice == 3) {
-      return new Event.StopJob(requestId, job.id(), StopMode.CANCEL);
+      return new JobEvent.StopJob(requestId, job.id(), StopMode.CANCEL);
     }
     List<CheckpointState> open = job.unfinished();
     boolean last = job.budget().failuresInRow() > job.policy().get(Setting.MAX_RESTARTS);
@@ -240,7 +243,7 @@ final class JobMoves {
     }
     if (dice < 8) {
       int blamed = random.nextInt(checkpoint.taskCount() + 2) - 1;
-      return new Event.AbortCheckpoint(
+      return new CheckpointEvent.AbortCheckpoint(
           job.id(), checkpoint.id(), AbortReason.TIMEOUT, "why", blamed);
     }
     if (dice < 10) {
@@ -310,7 +313,7 @@ final class JobMoves {
       segments.addAll(job.files().holders().keySet());
       job.retained().forEach(kept -> ids.add(kept.id()));
     }
-    return new Event.FilesDeleted(job.id(), segments, ids);
+    return new CheckpointEvent.FilesDeleted(job.id(), segments, ids);
   }
 
   private Event start() {
@@ -333,7 +336,7 @@ final class JobMoves {
       }
     }
     long expected = job.newestCompleted().value() + (random.nextInt(10) == 0 ? 1 : 0);
-    return new Event.StartAttempt(
+    return new JobEvent.StartAttempt(
         job.id(), job.attemptNumber(), new CheckpointId(expected), placement);
   }
 

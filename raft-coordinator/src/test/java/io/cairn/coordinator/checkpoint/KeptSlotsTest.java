@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.JobScale;
@@ -205,7 +206,7 @@ class KeptSlotsTest {
     SeveralJobs cluster = SeveralJobs.withAgents(4).run(SHOP, "a1").checkpoint("shop");
     cluster.upgrade("shop", Samples.withJar(SHOP, '2'));
     long limit = cluster.job("shop").versions().inProgress().request().timeoutMillis();
-    Event overdue = new Event.UpgradeOverdue(cluster.job("shop").id());
+    Event overdue = new VersionEvent.UpgradeOverdue(cluster.job("shop").id());
 
     cluster.passing(2 * limit).lose("a1").passing(limit - 10).then(overdue);
     assertEquals(UpgradeStatus.PREPARING, cluster.job("shop").versions().upgrade().status());

@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Test;
 class MemberRulesTest {
   private ClusterState state =
       StateMachine.apply(
-              ClusterState.empty(), new Batch(0, 0, List.of(new Event.Bootstrap("cluster-1"))))
+              ClusterState.empty(),
+              new Batch(0, 0, List.of(new MemberEvent.Bootstrap("cluster-1"))))
           .next();
 
   private Outcome apply(Event event) {

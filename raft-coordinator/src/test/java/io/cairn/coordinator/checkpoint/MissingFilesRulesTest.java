@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -20,7 +21,7 @@ class MissingFilesRulesTest {
   private static final JobSpec JOB = Samples.pipeline("job", 1);
 
   private static Event missing(SegmentPath... segments) {
-    return new Event.FilesMissing(new JobId(1), List.of(segments));
+    return new CheckpointEvent.FilesMissing(new JobId(1), List.of(segments));
   }
 
   private static SegmentPath first(Scenario scenario, long checkpoint) {

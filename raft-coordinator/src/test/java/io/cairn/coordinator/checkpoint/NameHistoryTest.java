@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.rules.NameHistory;
 import io.cairn.coordinator.checkpoint.rules.SubmitRules;
@@ -62,7 +62,7 @@ class NameHistoryTest {
 
   @Test
   void aJobThatWasCancelledWhileItEndedItsInputContinuesOnlyIfTheUserAcceptsLateRecords() {
-    cluster.run(SHOP, "a1").then(new Event.StopJob("end", FIRST, StopMode.DRAIN)).accepted();
+    cluster.run(SHOP, "a1").then(new JobEvent.StopJob("end", FIRST, StopMode.DRAIN)).accepted();
     cluster.checkpoint("shop").cancel("shop");
 
     cluster.submit(SHOP).refused("the final watermark", "--older", "--fresh");
@@ -122,7 +122,8 @@ class NameHistoryTest {
     for (int job = 1; job < ClusterLimits.USUAL.jobs(); job++) {
       full.submit(Samples.pipeline("other-" + job, 1)).cancel("other-" + job);
     }
-    Event.SubmitJob again = new Event.SubmitJob("again", SHOP, RestoreWish.continuing(List.of()));
+    JobEvent.SubmitJob again =
+        new JobEvent.SubmitJob("again", SHOP, RestoreWish.continuing(List.of()));
     assertEquals(level < 13, SubmitRules.haltsOlderReleases(full.state(), again));
 
     full.then(again).accepted();

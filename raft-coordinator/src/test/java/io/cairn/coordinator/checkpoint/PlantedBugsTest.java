@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
@@ -49,11 +50,11 @@ class PlantedBugsTest {
   void aStrangersAckThatCountsIsCaught() {
     assertCaught(
         (state, batch) -> {
-          if (batch.events().get(0) instanceof Event.CheckpointComplete ack) {
+          if (batch.events().get(0) instanceof CheckpointEvent.CheckpointComplete ack) {
             JobState job = state.job(ack.job());
             if (job != null) {
               Event forged =
-                  new Event.CheckpointComplete(
+                  new CheckpointEvent.CheckpointComplete(
                       ack.job(),
                       job.attemptNumber(),
                       ack.task(),
@@ -74,7 +75,7 @@ class PlantedBugsTest {
     assertCaught(
         (state, batch) -> {
           ClusterState shrunk = state;
-          if (batch.events().get(0) instanceof Event.CheckpointRequest request) {
+          if (batch.events().get(0) instanceof CheckpointEvent.CheckpointRequest request) {
             JobState job = state.job(request.job());
             if (job != null
                 && job.unfinished().isEmpty()
@@ -94,7 +95,7 @@ class PlantedBugsTest {
     assertCaught(
         (state, batch) -> {
           Step step = StateMachine.apply(state, batch);
-          if (batch.events().get(0) instanceof Event.SinkCommitted commit) {
+          if (batch.events().get(0) instanceof CheckpointEvent.SinkCommitted commit) {
             JobState job = step.next().job(commit.job());
             for (CheckpointState open :
                 job == null ? List.<CheckpointState>of() : job.unfinished()) {
@@ -121,7 +122,7 @@ class PlantedBugsTest {
     assertCaught(
         (state, batch) -> {
           Step step = StateMachine.apply(state, batch);
-          if (batch.events().get(0) instanceof Event.CheckpointComplete ack
+          if (batch.events().get(0) instanceof CheckpointEvent.CheckpointComplete ack
               && step.outcomes().get(0).isAccepted()) {
             JobState job = step.next().job(ack.job());
             CheckpointState open = job == null ? null : job.checkpoint(ack.checkpoint());
@@ -140,7 +141,7 @@ class PlantedBugsTest {
     assertCaught(
         (state, batch) -> {
           Step step = StateMachine.apply(state, batch);
-          if (batch.events().get(0) instanceof Event.MetadataDurable durable) {
+          if (batch.events().get(0) instanceof CheckpointEvent.MetadataDurable durable) {
             JobState job = step.next().job(durable.job());
             if (job != null && !job.files().holders().isEmpty()) {
               SegmentPath live = job.files().holders().firstKey();
@@ -159,7 +160,7 @@ class PlantedBugsTest {
     assertCaught(
         (state, batch) -> {
           Step step = StateMachine.apply(state, batch);
-          if (batch.events().get(0) instanceof Event.CheckpointRequest request) {
+          if (batch.events().get(0) instanceof CheckpointEvent.CheckpointRequest request) {
             JobState job = step.next().job(request.job());
             if (job != null && job.files().condemned().size() > 0) {
               return changed(

@@ -3,6 +3,7 @@ package io.cairn.coordinator.checkpoint;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -48,7 +49,7 @@ class PlantedPolicyBugsTest {
     assertCaught(
         (state, batch) -> {
           Step step = StateMachine.apply(state, batch);
-          if (batch.events().get(0) instanceof Event.MetadataDurable durable) {
+          if (batch.events().get(0) instanceof CheckpointEvent.MetadataDurable durable) {
             JobState old = state.job(durable.job());
             JobState job = step.next().job(durable.job());
             if (old != null && old.attempt() != null && job != null && job.attempt() != null) {
@@ -67,7 +68,7 @@ class PlantedPolicyBugsTest {
   void aPauseThatIsIgnoredIsCaught() {
     assertCaught(
         (state, batch) -> {
-          if (batch.events().get(0) instanceof Event.CheckpointRequest request) {
+          if (batch.events().get(0) instanceof CheckpointEvent.CheckpointRequest request) {
             JobState job = state.job(request.job());
             if (job != null && job.schedule().paused()) {
               CheckpointSchedule paused = job.schedule();
@@ -88,7 +89,7 @@ class PlantedPolicyBugsTest {
   void anAttemptThatOutlivesTooManyFailuresIsCaught() {
     assertCaught(
         (state, batch) -> {
-          if (batch.events().get(0) instanceof Event.AbortCheckpoint abort) {
+          if (batch.events().get(0) instanceof CheckpointEvent.AbortCheckpoint abort) {
             JobState job = state.job(abort.job());
             if (job != null && job.policy().get(Setting.TOLERABLE_FAILURES) >= 0) {
               CheckpointSchedule strict = job.schedule();
@@ -110,7 +111,7 @@ class PlantedPolicyBugsTest {
     assertCaught(
         after(
             (event, step) ->
-                event instanceof Event.FilesDeleted
+                event instanceof CheckpointEvent.FilesDeleted
                     ? step.next().withSettings(SettingsHistory.EMPTY)
                     : null),
         "changes are misnumbered");
@@ -122,7 +123,7 @@ class PlantedPolicyBugsTest {
         after(
             (event, step) -> {
               JobState job =
-                  event instanceof Event.FilesDeleted deleted
+                  event instanceof CheckpointEvent.FilesDeleted deleted
                       ? step.next().job(deleted.job())
                       : null;
               return job == null

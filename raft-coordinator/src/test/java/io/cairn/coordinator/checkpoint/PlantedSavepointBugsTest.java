@@ -3,7 +3,7 @@ package io.cairn.coordinator.checkpoint;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.failure.RestartBudget;
 import io.cairn.coordinator.checkpoint.rules.Change;
 import io.cairn.coordinator.checkpoint.rules.Ending;
@@ -46,7 +46,7 @@ class PlantedSavepointBugsTest {
   private static Apply whenCompleted(Change change) {
     return (state, batch) -> {
       Step step = StateMachine.apply(state, batch);
-      if (batch.events().get(0) instanceof Event.MetadataDurable durable
+      if (batch.events().get(0) instanceof CheckpointEvent.MetadataDurable durable
           && step.outcomes().get(0).isAccepted()) {
         JobState job = step.next().existing(durable.job());
         CheckpointState done = job.checkpoint(durable.checkpoint());
@@ -79,7 +79,7 @@ class PlantedSavepointBugsTest {
     assertCaught(
         (state, batch) -> {
           Step step = StateMachine.apply(state, batch);
-          if (batch.events().get(0) instanceof Event.MetadataDurable durable
+          if (batch.events().get(0) instanceof CheckpointEvent.MetadataDurable durable
               && step.outcomes().get(0).isAccepted()) {
             JobState job = step.next().existing(durable.job());
             for (CheckpointState kept : job.completed()) {
@@ -103,7 +103,7 @@ class PlantedSavepointBugsTest {
     assertCaught(
         (state, batch) -> {
           Step step = StateMachine.apply(state, batch);
-          if (batch.events().get(0) instanceof Event.MetadataDurable durable
+          if (batch.events().get(0) instanceof CheckpointEvent.MetadataDurable durable
               && step.outcomes().get(0).isAccepted()) {
             for (CheckpointState open : step.next().existing(durable.job()).unfinished()) {
               if (open.kind() == CheckpointKind.SAVEPOINT) {
@@ -124,7 +124,7 @@ class PlantedSavepointBugsTest {
   void aSavepointDeletedWhileAJobRestoresFromItIsCaught() {
     assertCaught(
         (state, batch) -> {
-          if (batch.events().get(0) instanceof Event.SavepointDeleted) {
+          if (batch.events().get(0) instanceof CheckpointEvent.SavepointDeleted) {
             ClusterState blind = state;
             for (JobState job : state.jobs().values()) {
               blind = blind.with(job.withSavepoints(JobSavepoints.NONE));
@@ -147,7 +147,7 @@ class PlantedSavepointBugsTest {
     assertCaught(
         (state, batch) -> {
           Step step = StateMachine.apply(state, batch);
-          if (batch.events().get(0) instanceof Event.CheckpointRequest request
+          if (batch.events().get(0) instanceof CheckpointEvent.CheckpointRequest request
               && step.outcomes().get(0).isAccepted()) {
             JobState job = state.existing(request.job());
             CheckpointState made = step.next().existing(job.id()).checkpoint(made(step));

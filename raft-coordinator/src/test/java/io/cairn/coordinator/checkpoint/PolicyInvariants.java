@@ -2,7 +2,9 @@ package io.cairn.coordinator.checkpoint;
 
 import static io.cairn.coordinator.checkpoint.Invariants.require;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
@@ -56,11 +58,13 @@ final class PolicyInvariants {
   }
 
   private static void checkNew(JobState old, Event event, CheckpointState checkpoint) {
-    require(event instanceof Event.CheckpointRequest, "a checkpoint out of nothing");
+    require(event instanceof CheckpointEvent.CheckpointRequest, "a checkpoint out of nothing");
     CheckpointState newest = old.checkpoint(old.continuesFrom());
     boolean lacking = newest != null && old.files().lacks(newest.segments());
     boolean full =
-        ((Event.CheckpointRequest) event).full() || checkpoint.kind().isSavepoint() || lacking;
+        ((CheckpointEvent.CheckpointRequest) event).full()
+            || checkpoint.kind().isSavepoint()
+            || lacking;
     require(
         checkpoint.base().equals(full ? CheckpointId.NONE : old.continuesFrom()),
         "another base than was asked for");
@@ -107,13 +111,14 @@ final class PolicyInvariants {
   private static void checkCause(Event event, CheckpointState was, CheckpointState now) {
     AbortCause cause = now.cause();
     require(cause != null, "aborted without a cause");
-    if (event instanceof Event.TaskStatusUpdate report) {
+    if (event instanceof JobEvent.TaskStatusUpdate report) {
       boolean told =
           cause.reason() == AbortReason.DECLINED
               || (cause.reason() == AbortReason.TASK_LOST && report.phase() == TaskPhase.FAILED);
       require(!told || cause.task() == report.task(), "another task is to blame");
     }
-    if (event instanceof Event.AbortCheckpoint abort && abort.checkpoint().equals(now.id())) {
+    if (event instanceof CheckpointEvent.AbortCheckpoint abort
+        && abort.checkpoint().equals(now.id())) {
       require(
           cause.who().equals(abort.reason() == AbortReason.PERSON ? abort.who() : ""),
           "another person aborted it");

@@ -14,7 +14,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.failure.RestartBudget;
 import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -192,7 +194,7 @@ class PolicyTest {
     assertEquals(Outcome.Code.INVALID, code(scenario.then(settings(1, "c"))));
     assertEquals(Outcome.Code.NOT_FOUND, code(scenario.then(settings(9, "d", Setting.PAUSED, 1))));
     assertEquals(before, scenario.job().schedule());
-    scenario.then(new Event.StopJob("x", new JobId(1), StopMode.CANCEL));
+    scenario.then(new JobEvent.StopJob("x", new JobId(1), StopMode.CANCEL));
     assertEquals(Outcome.Code.CONFLICT, code(scenario.then(settings(1, "e", Setting.PAUSED, 1))));
   }
 
@@ -262,7 +264,7 @@ class PolicyTest {
   }
 
   private static Event timeout(long checkpoint, int task) {
-    return new Event.AbortCheckpoint(
+    return new CheckpointEvent.AbortCheckpoint(
         new JobId(1), new CheckpointId(checkpoint), AbortReason.TIMEOUT, "", task);
   }
 

@@ -1,11 +1,10 @@
 package io.cairn.coordinator.checkpoint;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.AgentKilled;
-import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
-import io.cairn.coordinator.checkpoint.event.JobHeld;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.member.Exclusion;
 import io.cairn.coordinator.checkpoint.member.Symptom;
@@ -77,7 +76,7 @@ final class RandomEvents {
 
   private Event choose(ClusterState state) {
     if (!state.isBootstrapped()) {
-      return chance(50) ? new Event.Bootstrap("cluster-1") : agent(state);
+      return chance(50) ? new MemberEvent.Bootstrap("cluster-1") : agent(state);
     }
     if (newest && !state.hasLevel(FormatLevel.NEWEST)) {
       return new MemberEvent.FormatRaised(FormatLevel.NEWEST);
@@ -106,11 +105,11 @@ final class RandomEvents {
     JobState job = live.get(random.nextInt(live.size()));
     if (newest && job.status().isEnded() && chance(5)) {
       CheckpointId which = chance(50) ? CheckpointId.NONE : job.newestCompleted();
-      return new CheckpointsDeleted("d" + counter++, job.id(), which, chance(50));
+      return new CheckpointEvent.CheckpointsDeleted("d" + counter++, job.id(), which, chance(50));
     }
     if (newest && job.status() == JobStatus.RESTARTING && chance(3)) {
       return counter++ % 2 == 0
-          ? new JobHeld(job.id(), job.attemptNumber(), "3 agents ran out of memory")
+          ? new JobEvent.JobHeld(job.id(), job.attemptNumber(), "3 agents ran out of memory")
           : killBy(job);
     }
     if (newest && chance(2) && job.attempt() != null) {
@@ -148,7 +147,7 @@ final class RandomEvents {
     if (chance(20)) {
       segments.add(Samples.segment(1, 1, "never-there"));
     }
-    return new Event.FilesMissing(job.id(), segments);
+    return new CheckpointEvent.FilesMissing(job.id(), segments);
   }
 
   private Event submit(ClusterState state) {
@@ -167,7 +166,7 @@ final class RandomEvents {
     if (from == null && chance(30)) {
       return new ScaleMoves(random).submit(spec, "n" + counter++);
     }
-    return from != null ? from : new Event.SubmitJob(requestId, spec);
+    return from != null ? from : new JobEvent.SubmitJob(requestId, spec);
   }
 
   private Event agent(ClusterState state) {
@@ -219,7 +218,7 @@ final class RandomEvents {
       case 4 -> Samples.committed(job, attempt, task, checkpoint);
       case 5 -> Samples.abort(job, checkpoint, Coded.of(AbortReason.class, 1 + random.nextInt(8)));
       case 6 ->
-          new Event.FilesDeleted(
+          new CheckpointEvent.FilesDeleted(
               new JobId(job),
               List.of(Samples.segment(checkpoint, attempt, "a-0")),
               List.of(new CheckpointId(checkpoint)));
@@ -238,7 +237,7 @@ final class RandomEvents {
 
   private Event killBy(JobState job) {
     var suspect = new AgentKill.Suspect(job.id(), job.attemptNumber().value());
-    return new AgentKilled(
+    return new AgentEvent.AgentKilled(
         new AgentKill(
             job.attempt().placement().get(0),
             AgentKill.Cause.HEAP,

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.value.Coded;
@@ -50,7 +51,7 @@ final class RandomSettings {
       values.put(Setting.PAUSED, random.nextInt(3) == 0 ? 1L : 0L);
     }
     String who = random.nextInt(20) == 0 ? "" : "person" + random.nextInt(3);
-    return new Event.SettingsChanged(requestId, job, who, random.nextInt(10_000), values);
+    return new JobEvent.SettingsChanged(requestId, job, who, random.nextInt(10_000), values);
   }
 
   private static long wrong(Random random) {

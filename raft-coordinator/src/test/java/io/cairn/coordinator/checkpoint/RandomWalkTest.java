@@ -2,12 +2,12 @@ package io.cairn.coordinator.checkpoint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.coordinator.checkpoint.event.AgentKilled;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
-import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
-import io.cairn.coordinator.checkpoint.event.JobHeld;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
@@ -44,8 +44,15 @@ class RandomWalkTest {
       Walk.run(StateMachine::apply, only, EVENTS, log);
       return;
     }
-    System.out.println("random walk over seeds " + -SEEDS / 3 + " to " + SEEDS);
+    long skipped = Long.getLong("cairn.firstSeed", 1) - 1;
+    System.out.println(
+        "random walk over "
+            + SEEDS
+            + " seeds after "
+            + skipped
+            + ", and a third as many negative ones");
     LongStream.rangeClosed(-SEEDS / 3, SEEDS)
+        .map(seed -> seed + Long.signum(seed) * skipped)
         .parallel()
         .forEach(
             seed -> {
@@ -80,7 +87,11 @@ class RandomWalkTest {
       Walk.run(noting, new RandomEvents(seed).atNewestLevel(), seed, EVENTS, new TransitionLog());
     }
     Set<Class<?>> missing = new HashSet<>(Set.of(VersionEvent.class.getPermittedSubclasses()));
-    missing.addAll(Set.of(CheckpointsDeleted.class, JobHeld.class, AgentKilled.class));
+    missing.addAll(
+        Set.of(
+            CheckpointEvent.CheckpointsDeleted.class,
+            JobEvent.JobHeld.class,
+            AgentEvent.AgentKilled.class));
     missing.addAll(Set.of(HealthEvent.class.getPermittedSubclasses()));
     missing.removeAll(accepted);
     assertEquals(Set.of(), missing, "events that were never accepted");
@@ -102,7 +113,7 @@ class RandomWalkTest {
       Walk.run(
           (state, batch) -> {
             if (!batch.events().isEmpty()
-                && batch.events().get(0) instanceof Event.CheckpointComplete ack) {
+                && batch.events().get(0) instanceof CheckpointEvent.CheckpointComplete ack) {
               compare(state, ack, random.ints(random.nextInt(12), -1, 8).toArray(), reached);
             }
             return StateMachine.apply(state, batch);
@@ -116,18 +127,18 @@ class RandomWalkTest {
 
   private static void compare(
       ClusterState state,
-      Event.CheckpointComplete like,
+      CheckpointEvent.CheckpointComplete like,
       int[] tasks,
       Set<CheckpointStatus> reached) {
     List<Event> each = new ArrayList<>();
     List<Ack> acks = new ArrayList<>();
     for (int task : tasks) {
       each.add(
-          new Event.CheckpointComplete(
+          new CheckpointEvent.CheckpointComplete(
               like.job(), like.attempt(), task, like.checkpoint(), like.handle(), like.stats()));
       acks.add(new Ack(task, like.handle(), like.stats()));
     }
-    Event run = new Event.AckRun(like.job(), like.attempt(), like.checkpoint(), acks);
+    Event run = new CheckpointEvent.AckRun(like.job(), like.attempt(), like.checkpoint(), acks);
     Step alone = StateMachine.apply(state, new Batch(0, 0, each));
     Step together = StateMachine.apply(state, new Batch(0, 0, List.of(run)));
     assertEquals(alone.next(), together.next());

@@ -2,7 +2,7 @@ package io.cairn.coordinator.checkpoint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
@@ -38,7 +38,7 @@ final class ReasonTimeTest {
   @Test
   void aRescaleDoesNotMakeAnOldFailureLookNew() {
     Scenario s = runningAgain().at(4_000_000);
-    s.then(new Event.RescaleJob("r", s.job().id(), 2, new TreeMap<>(), "ada"))
+    s.then(new JobEvent.RescaleJob("r", s.job().id(), 2, new TreeMap<>(), "ada"))
         .then(Samples.request(1, CheckpointKind.RESCALE, ""))
         .allAcked(2, 1)
         .then(Samples.durable(1, 1));
@@ -50,7 +50,7 @@ final class ReasonTimeTest {
   @Test
   void aRestartByAPersonHasItsOwnTime() {
     Scenario s = runningAgain().at(4_000_000);
-    s.then(new Event.RestartJob("r", s.job().id(), "ada"));
+    s.then(new JobEvent.RestartJob("r", s.job().id(), "ada"));
     assertEquals("restarted by ada", s.job().reason());
     assertEquals(4_000_000, s.job().counters().reasonWallMillis());
   }

@@ -2,7 +2,7 @@ package io.cairn.coordinator.checkpoint;
 
 import static io.cairn.coordinator.checkpoint.Invariants.require;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -17,7 +17,7 @@ final class RegionInvariants {
   private RegionInvariants() {}
 
   /** Whether the ack is of the newest run of that task. */
-  static boolean isOf(JobState job, Event.CheckpointComplete ack) {
+  static boolean isOf(JobState job, CheckpointEvent.CheckpointComplete ack) {
     AttemptState attempt = job.attempt();
     int region = new FailoverRegions(job.spec().graph()).of(ack.task());
     return attempt != null && attempt.regions().attempt(region).equals(ack.attempt());

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
@@ -45,14 +46,14 @@ class RegionRestartTest {
   private static Scenario running(int level) {
     return Scenario.bootstrapped()
         .then(new MemberEvent.FormatRaised(level))
-        .then(new Event.SubmitJob("submit-1", JOB))
+        .then(new JobEvent.SubmitJob("submit-1", JOB))
         .then(start(1, 0, 0, 4, Scenario.PLACE))
         .allRunning(1)
         .completed(1, 1);
   }
 
   private static Event startAt(Placement... places) {
-    return new Event.StartAttempt(
+    return new JobEvent.StartAttempt(
         new JobId(1), new Attempt(1), new CheckpointId(1), List.of(places));
   }
 
@@ -82,7 +83,7 @@ class RegionRestartTest {
   @Test
   void whatNoRetryCanCureIsNotTriedAgain() {
     Event incurable =
-        new Event.TaskStatusUpdate(
+        new JobEvent.TaskStatusUpdate(
             new JobId(1),
             new Attempt(1),
             2,
@@ -97,7 +98,7 @@ class RegionRestartTest {
     Scenario isNew =
         Scenario.bootstrapped()
             .then(new MemberEvent.FormatRaised(5))
-            .then(new Event.SubmitJob("submit-1", JOB))
+            .then(new JobEvent.SubmitJob("submit-1", JOB))
             .then(start(1, 0, 0, 4, Scenario.PLACE));
     ClusterState before = isNew.state();
     isNew.then(incurable);
@@ -115,7 +116,7 @@ class RegionRestartTest {
   @Test
   void aJobWhoseCodeForbidsARestartFailsAtOnce() {
     Event fatal =
-        new Event.TaskStatusUpdate(
+        new JobEvent.TaskStatusUpdate(
             new JobId(1),
             new Attempt(1),
             2,
@@ -183,11 +184,11 @@ class RegionRestartTest {
   void whatConcernsTheWholeJobEndsAllRegions() {
     Scenario failed = running(5).then(status(1, 1, 0, TaskPhase.FAILED, 0));
     assertTrue(failed.job().attempt().isPartlyDown());
-    failed.then(new Event.RestartJob("again", new JobId(1), "ada"));
+    failed.then(new JobEvent.RestartJob("again", new JobId(1), "ada"));
     assertFalse(failed.job().attempt().isPartlyDown());
 
     Scenario scaled = running(5).then(status(1, 1, 0, TaskPhase.FAILED, 0));
-    scaled.then(new Event.RescaleJob("wider", new JobId(1), 3, new TreeMap<>(), "ada"));
+    scaled.then(new JobEvent.RescaleJob("wider", new JobId(1), 3, new TreeMap<>(), "ada"));
     assertTrue(scaled.last().isAccepted(), scaled.last().toString());
     assertFalse(scaled.job().attempt().isPartlyDown());
     assertEquals(0, Slots.used(scaled.state()).size());

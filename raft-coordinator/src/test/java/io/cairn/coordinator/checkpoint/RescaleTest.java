@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
@@ -40,7 +41,7 @@ class RescaleTest {
   private static final JobId ONE = new JobId(1);
 
   private static Event rescale(int parallelism, Map<String, Integer> operators, String requestId) {
-    return new Event.RescaleJob(requestId, ONE, parallelism, new TreeMap<>(operators), "ada");
+    return new JobEvent.RescaleJob(requestId, ONE, parallelism, new TreeMap<>(operators), "ada");
   }
 
   private static Event rescale(int parallelism) {
@@ -140,7 +141,7 @@ class RescaleTest {
     assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("being rescaled"));
     scenario.then(rescale(3));
     assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("being rescaled already"));
-    scenario.then(new Event.StopJob("x", ONE, StopMode.SAVEPOINT, "", "ada"));
+    scenario.then(new JobEvent.StopJob("x", ONE, StopMode.SAVEPOINT, "", "ada"));
     assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("being rescaled"));
     scenario = Scenario.running(JOB).then(request(1, CheckpointKind.RESCALE, ""));
     assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("waits for no change"));
@@ -166,7 +167,7 @@ class RescaleTest {
     scenario.then(rescale(1));
     assertTrue(scenario.last().isAccepted());
     assertNull(scenario.job().scale().wish(), "it has that parallelism");
-    scenario.then(new Event.StopJob("x", ONE, StopMode.CANCEL)).then(rescale(2));
+    scenario.then(new JobEvent.StopJob("x", ONE, StopMode.CANCEL)).then(rescale(2));
     assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("submit it again"));
   }
 
@@ -260,7 +261,7 @@ class RescaleTest {
         Scenario.running(JOB)
             .completed(1, 1)
             .then(request(1, CheckpointKind.PERIODIC, ""))
-            .then(new Event.RestartJob("again", ONE, "ada"));
+            .then(new JobEvent.RestartJob("again", ONE, "ada"));
     assertEquals(JobStatus.RESTARTING, scenario.job().status());
     assertEquals("restarted by ada", scenario.job().reason());
     assertEquals(AbortReason.PERSON, scenario.checkpoint(2).abort());
@@ -268,8 +269,8 @@ class RescaleTest {
     scenario.then(start(1, 1, 1, 3, Scenario.PLACE)).allRunning(2);
     assertEquals(JobStatus.RUNNING, scenario.job().status());
     scenario
-        .then(new Event.StopJob("x", ONE, StopMode.CANCEL))
-        .then(new Event.RestartJob("b", ONE, "ada"));
+        .then(new JobEvent.StopJob("x", ONE, StopMode.CANCEL))
+        .then(new JobEvent.RestartJob("b", ONE, "ada"));
     assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("submit it again"));
   }
 }

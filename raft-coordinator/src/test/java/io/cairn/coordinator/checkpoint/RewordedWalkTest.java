@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
@@ -22,7 +24,7 @@ class RewordedWalkTest {
     for (long seed = 1; seed <= SEEDS; seed++) {
       RandomEvents events =
           seed % 2 == 0 ? new RandomEvents(seed).withUpgrades() : new RandomEvents(seed);
-      ClusterState state = apply(ClusterState.empty(), 0, new Event.Bootstrap("cluster-1"));
+      ClusterState state = apply(ClusterState.empty(), 0, new MemberEvent.Bootstrap("cluster-1"));
       state = apply(state, 0, new MemberEvent.FormatRaised(RuleLevel.HASH_WITHOUT_TEXTS));
       ClusterState twin = state;
       for (int step = 0; step < STEPS; step++) {
@@ -45,8 +47,8 @@ class RewordedWalkTest {
   /** Replaces the event's text with an empty one, a short one, or one that must be shortened. */
   private static Event reworded(Event event, int step) {
     String text = List.of("", "other words", "many words ".repeat(100)).get(step % 3);
-    if (event instanceof Event.TaskStatusUpdate e) {
-      return new Event.TaskStatusUpdate(
+    if (event instanceof JobEvent.TaskStatusUpdate e) {
+      return new JobEvent.TaskStatusUpdate(
           e.job(),
           e.attempt(),
           e.task(),
@@ -59,8 +61,8 @@ class RewordedWalkTest {
           text,
           e.fatal());
     }
-    if (event instanceof Event.AbortCheckpoint e) {
-      return new Event.AbortCheckpoint(
+    if (event instanceof CheckpointEvent.AbortCheckpoint e) {
+      return new CheckpointEvent.AbortCheckpoint(
           e.job(),
           e.checkpoint(),
           e.reason(),

@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.rules.KeptCuts;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -133,7 +134,7 @@ class RollbackTest extends VersionsFixture {
   void aJobThatContinuesTheNameCanReturnToTheCutOfTheEarlierJob() {
     upgrade();
     cancel();
-    scenario.then(new Event.SubmitJob("again", NEW, RestoreWish.continuing(List.of())));
+    scenario.then(new JobEvent.SubmitJob("again", NEW, RestoreWish.continuing(List.of())));
     assertEquals(history(1), history(2));
 
     assertEquals(new Outcome.Accepted(3), returnTo(2, 1));
@@ -146,12 +147,12 @@ class RollbackTest extends VersionsFixture {
   void otherCodeUnderTheSameNameIsANewVersionUnlessItStartsWithoutState() {
     checkpoints(1);
     cancel();
-    scenario.then(new Event.SubmitJob("other", NEW, RestoreWish.continuing(List.of())));
+    scenario.then(new JobEvent.SubmitJob("other", NEW, RestoreWish.continuing(List.of())));
     assertEquals(OLD, history(2).version(1).spec());
     assertEquals(new CheckpointId(1), history(2).version(1).cut());
 
-    scenario.then(new Event.StopJob("end", new JobId(2), StopMode.CANCEL));
-    scenario.then(new Event.SubmitJob("fresh", OLD));
+    scenario.then(new JobEvent.StopJob("end", new JobId(2), StopMode.CANCEL));
+    scenario.then(new JobEvent.SubmitJob("fresh", OLD));
     assertEquals(VersionHistory.EMPTY, history(3));
   }
 
@@ -163,7 +164,7 @@ class RollbackTest extends VersionsFixture {
     scenario.then(Samples.upgrade(1, "next", Samples.withJar(OLD, '3')));
     assertTrue(returnTo(1, 1).reason().contains("is being upgraded"));
 
-    scenario.then(new Event.FilesMissing(JOB, List.of(Samples.segment(1, 1, "a1-0"))));
+    scenario.then(new CheckpointEvent.FilesMissing(JOB, List.of(Samples.segment(1, 1, "a1-0"))));
     assertTrue(returnTo(1, 1).reason().contains("are missing or damaged"));
     assertEquals(NEW, scenario.job().spec());
   }

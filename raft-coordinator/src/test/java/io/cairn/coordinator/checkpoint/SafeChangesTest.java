@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.rules.HoldRules;
@@ -80,7 +80,10 @@ class SafeChangesTest extends VersionsFixture {
             0,
             new VersionStep(returnsTo, false));
     assertTrue(
-        scenario.then(new Event.UpgradeJob("request-" + ++requests, JOB, to)).last().isAccepted());
+        scenario
+            .then(new VersionEvent.UpgradeJob("request-" + ++requests, JOB, to))
+            .last()
+            .isAccepted());
   }
 
   private void cut() {
@@ -91,7 +94,7 @@ class SafeChangesTest extends VersionsFixture {
   }
 
   private void overdueAfter(long millis) {
-    scenario.passing(millis).then(new Event.UpgradeOverdue(JOB));
+    scenario.passing(millis).then(new VersionEvent.UpgradeOverdue(JOB));
   }
 
   private boolean awaitsSink() {
@@ -173,25 +176,25 @@ class SafeChangesTest extends VersionsFixture {
   void aFailedRollbackOfAnEndedJobLeavesNoConsentToItsDropsBehind() {
     cancel();
     scenario.then(
-        new Event.SubmitJob(
+        new JobEvent.SubmitJob(
             "back",
             OLD,
             RestoreWish.continuing(List.of("count")).withStep(new VersionStep(1, false))));
     assertEquals(List.of("count"), scenario.state().existing(NEXT).versions().droppedOnProbation());
     withdraw(NEXT, 1);
     assertEquals(history(1), history(2));
-    scenario.then(new Event.SubmitJob("again", NEW, RestoreWish.continuing(List.of())));
+    scenario.then(new JobEvent.SubmitJob("again", NEW, RestoreWish.continuing(List.of())));
     assertEquals(Set.of(), scenario.state().existing(new JobId(3)).savepoints().origin().dropped());
   }
 
   @Test
   void aReturnToTheCutOfAnEarlierJobKeepsTheJobAndProtectsThatCut() {
     cancel();
-    scenario.then(new Event.SubmitJob("again", NEW, RestoreWish.continuing(List.of())));
+    scenario.then(new JobEvent.SubmitJob("again", NEW, RestoreWish.continuing(List.of())));
     assertEquals(new Outcome.Accepted(2), back(2, 1));
     assertFalse(
         scenario
-            .then(new CheckpointsDeleted("delete", JOB, new CheckpointId(1), true))
+            .then(new CheckpointEvent.CheckpointsDeleted("delete", JOB, new CheckpointId(1), true))
             .last()
             .isAccepted());
     withdraw(NEXT, 1);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -105,8 +106,8 @@ class SalvageTest {
   }
 
   private static Event failed(int task, SalvageWait wait) {
-    Event.TaskStatusUpdate said =
-        (Event.TaskStatusUpdate) Samples.status(1, 1, task, TaskPhase.FAILED, 0);
+    JobEvent.TaskStatusUpdate said =
+        (JobEvent.TaskStatusUpdate) Samples.status(1, 1, task, TaskPhase.FAILED, 0);
     return said.with(wait);
   }
 
@@ -219,7 +220,7 @@ class SalvageTest {
     Scenario scenario =
         allLocal()
             .then(lost(WAIT))
-            .then(new Event.StopJob("stop-1", new JobId(1), StopMode.CANCEL));
+            .then(new JobEvent.StopJob("stop-1", new JobId(1), StopMode.CANCEL));
     assertEquals(JobStatus.CANCELLED, scenario.job().status());
     assertEquals(AbortReason.JOB_ENDED, scenario.checkpoint(2).abort());
   }

@@ -1,7 +1,10 @@
 package io.cairn.coordinator.checkpoint;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
+import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
@@ -114,7 +117,7 @@ public final class Samples {
 
   /** An ack whose handle is inline. */
   public static Event inlineAck(long job, long attempt, int task, long checkpoint) {
-    return new Event.CheckpointComplete(
+    return new CheckpointEvent.CheckpointComplete(
         new JobId(job),
         new Attempt(attempt),
         task,
@@ -126,7 +129,7 @@ public final class Samples {
   /** An ack with segments. */
   public static Event ack(
       long job, long attempt, int task, long checkpoint, List<SegmentPath> segments) {
-    return new Event.CheckpointComplete(
+    return new CheckpointEvent.CheckpointComplete(
         new JobId(job),
         new Attempt(attempt),
         task,
@@ -137,7 +140,7 @@ public final class Samples {
 
   /** A task's report. */
   public static Event status(long job, long attempt, int task, TaskPhase phase, long checkpoint) {
-    return new Event.TaskStatusUpdate(
+    return new JobEvent.TaskStatusUpdate(
         new JobId(job), new Attempt(attempt), task, phase, new CheckpointId(checkpoint), "why");
   }
 
@@ -147,23 +150,24 @@ public final class Samples {
     for (int i = 0; i < tasks; i++) {
       placement.add(place);
     }
-    return new Event.StartAttempt(
+    return new JobEvent.StartAttempt(
         new JobId(job), new Attempt(attempt), new CheckpointId(completed), placement);
   }
 
   /** Requests a checkpoint. */
   public static Event request(long job, CheckpointKind kind, String requestId) {
-    return new Event.CheckpointRequest(new JobId(job), kind, requestId);
+    return new CheckpointEvent.CheckpointRequest(new JobId(job), kind, requestId);
   }
 
   /** The metadata is durable. */
   public static Event durable(long job, long checkpoint) {
-    return new Event.MetadataDurable(new JobId(job), new CheckpointId(checkpoint), 100, 7);
+    return new CheckpointEvent.MetadataDurable(
+        new JobId(job), new CheckpointId(checkpoint), 100, 7);
   }
 
   /** A sink's confirmation. */
   public static Event committed(long job, long attempt, int task, long checkpoint) {
-    return new Event.SinkCommitted(
+    return new CheckpointEvent.SinkCommitted(
         new JobId(job), new Attempt(attempt), task, new CheckpointId(checkpoint));
   }
 
@@ -173,7 +177,7 @@ public final class Samples {
     for (int i = 0; i < namesAndValues.length; i += 2) {
       values.put((Setting) namesAndValues[i], ((Number) namesAndValues[i + 1]).longValue());
     }
-    return new Event.SettingsChanged(requestId, new JobId(job), "ada", 1_234, values);
+    return new JobEvent.SettingsChanged(requestId, new JobId(job), "ada", 1_234, values);
   }
 
   /** The same job with a jar whose hash repeats this hexadecimal digit. */
@@ -196,7 +200,7 @@ public final class Samples {
   /** A user upgrades a job, and changes settings with it. */
   public static Event upgrade(
       long job, String requestId, JobSpec to, List<String> dropped, Map<Setting, Long> settings) {
-    return new Event.UpgradeJob(
+    return new VersionEvent.UpgradeJob(
         requestId,
         new JobId(job),
         new UpgradeRequest(to, dropped, new TreeMap<>(settings), 20_000, "ada"));
@@ -204,7 +208,7 @@ public final class Samples {
 
   /** A person gives a checkpoint up. */
   public static Event abortByPerson(long job, long checkpoint, String requestId) {
-    return new Event.AbortCheckpoint(
+    return new CheckpointEvent.AbortCheckpoint(
         new JobId(job),
         new CheckpointId(checkpoint),
         AbortReason.PERSON,
@@ -217,18 +221,19 @@ public final class Samples {
 
   /** A person requests a checkpoint without a base. */
   public static Event full(long job, String requestId) {
-    return new Event.CheckpointRequest(
+    return new CheckpointEvent.CheckpointRequest(
         new JobId(job), CheckpointKind.MANUAL, requestId, true, "", "");
   }
 
   /** A person wants a savepoint of a running job. */
   public static Event savepoint(long job, String name, String requestId) {
-    return new Event.CheckpointRequest(
+    return new CheckpointEvent.CheckpointRequest(
         new JobId(job), CheckpointKind.SAVEPOINT, requestId, false, name, "ada");
   }
 
   /** Gives a checkpoint up. */
   public static Event abort(long job, long checkpoint, AbortReason reason) {
-    return new Event.AbortCheckpoint(new JobId(job), new CheckpointId(checkpoint), reason, "why");
+    return new CheckpointEvent.AbortCheckpoint(
+        new JobId(job), new CheckpointId(checkpoint), reason, "why");
   }
 }

@@ -3,7 +3,9 @@ package io.cairn.coordinator.checkpoint;
 import static io.cairn.coordinator.checkpoint.Invariants.require;
 import static io.cairn.coordinator.checkpoint.Invariants.same;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
@@ -36,7 +38,7 @@ final class SavepointInvariants {
     if (old == null) {
       return;
     }
-    boolean takenBack = event instanceof Event.StopJob stop && stop.mode() == StopMode.CONTINUE;
+    boolean takenBack = event instanceof JobEvent.StopJob stop && stop.mode() == StopMode.CONTINUE;
     if (!takenBack && old.savepoints().stop() != null) {
       require(
           isSame(old, job),
@@ -154,7 +156,7 @@ final class SavepointInvariants {
       JobState old, Event event, JobState job, CheckpointState was, CheckpointState now) {
     if (was.status() == CheckpointStatus.COMPLETED) {
       require(
-          event instanceof Event.SavepointDeleted deleted
+          event instanceof CheckpointEvent.SavepointDeleted deleted
               && was.savepoint() != null
               && deleted.name().equals(was.savepoint().name()),
           "a savepoint was given up without a person");

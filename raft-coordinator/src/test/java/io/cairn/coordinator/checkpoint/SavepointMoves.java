@@ -1,6 +1,8 @@
 package io.cairn.coordinator.checkpoint;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -29,14 +31,14 @@ final class SavepointMoves {
   @Nullable Event next(JobState job, String requestId) {
     if (job.savepoints().stop() != null) {
       if (random.nextInt(60) == 0) {
-        return new Event.StopJob(requestId, job.id(), StopMode.CONTINUE, "", "bob");
+        return new JobEvent.StopJob(requestId, job.id(), StopMode.CONTINUE, "", "bob");
       }
       if (job.status() == JobStatus.RUNNING && random.nextInt(10) == 0) {
         return Samples.request(job.id().value(), CheckpointKind.FINAL_SAVEPOINT, "");
       }
     }
     if (random.nextInt(150) == 0) {
-      return new Event.StopJob(requestId, job.id(), StopMode.SAVEPOINT, name(), "ada");
+      return new JobEvent.StopJob(requestId, job.id(), StopMode.SAVEPOINT, name(), "ada");
     }
     if (random.nextInt(job.status() == JobStatus.RUNNING ? 20 : 300) == 0) {
       return Samples.savepoint(job.id().value(), name(), requestId);
@@ -44,10 +46,10 @@ final class SavepointMoves {
     List<String> kept = kept(job);
     if (random.nextInt(40) == 0 && !kept.isEmpty()) {
       String one = kept.get(random.nextInt(kept.size()));
-      return new Event.SavepointDeleted(requestId, job.id(), one, "bob");
+      return new CheckpointEvent.SavepointDeleted(requestId, job.id(), one, "bob");
     }
     return random.nextInt(400) == 0
-        ? new Event.SavepointDeleted(requestId, job.id(), name(), "bob")
+        ? new CheckpointEvent.SavepointDeleted(requestId, job.id(), name(), "bob")
         : null;
   }
 
@@ -59,7 +61,7 @@ final class SavepointMoves {
         JobSpec same = Samples.spec(plain.name(), job.spec().graph(), plain.policy());
         List<String> dropped = random.nextInt(4) == 0 ? List.of("read") : List.of();
         choices.add(
-            new Event.SubmitJob(
+            new JobEvent.SubmitJob(
                 requestId,
                 random.nextInt(5) == 0 ? plain : same,
                 new RestoreWish(job.id(), name, dropped, false)));

@@ -11,7 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
@@ -39,15 +41,15 @@ class SavepointTest {
   private static final JobId TWO = new JobId(2);
 
   private static Event stopWith(String name, String requestId) {
-    return new Event.StopJob(requestId, ONE, StopMode.SAVEPOINT, name, "ada");
+    return new JobEvent.StopJob(requestId, ONE, StopMode.SAVEPOINT, name, "ada");
   }
 
   private static Event delete(String name, String requestId) {
-    return new Event.SavepointDeleted(requestId, ONE, name, "bob");
+    return new CheckpointEvent.SavepointDeleted(requestId, ONE, name, "bob");
   }
 
   private static Event submitFrom(String name, JobSpec spec, String... dropped) {
-    return new Event.SubmitJob(
+    return new JobEvent.SubmitJob(
         "from-" + spec.name(), spec, new RestoreWish(ONE, name, List.of(dropped), false));
   }
 
@@ -98,12 +100,12 @@ class SavepointTest {
     }
     assertEquals(CheckpointStatus.COMPLETED, scenario.checkpoint(2).status());
     assertEquals(2, scenario.job().retained().size());
-    scenario.then(new Event.StopJob("x", ONE, StopMode.CANCEL));
+    scenario.then(new JobEvent.StopJob("x", ONE, StopMode.CANCEL));
     assertEquals(CheckpointStatus.COMPLETED, scenario.checkpoint(2).status());
     scenario.then(delete("nightly", "d1"));
     assertTrue(scenario.last().isAccepted());
     assertEquals(CheckpointStatus.SUBSUMED, scenario.checkpoint(2).status());
-    scenario.then(new Event.FilesDeleted(ONE, List.of(), List.of(new CheckpointId(2))));
+    scenario.then(new CheckpointEvent.FilesDeleted(ONE, List.of(), List.of(new CheckpointId(2))));
     assertEquals(CheckpointStatus.DISCARDED, scenario.checkpoint(2).status());
     assertEquals("bob", info(scenario.checkpoint(2)).deletedBy());
   }
@@ -145,7 +147,7 @@ class SavepointTest {
     assertTrue(refusal(scenario, Outcome.Code.LIMIT).contains("delete one first"));
     scenario.then(delete("s-1", "d")).then(savepoint(1, "more", "s5"));
     refusal(scenario, Outcome.Code.LIMIT); // its files are still there
-    scenario.then(new Event.FilesDeleted(ONE, List.of(), List.of(new CheckpointId(3))));
+    scenario.then(new CheckpointEvent.FilesDeleted(ONE, List.of(), List.of(new CheckpointId(3))));
     scenario.then(savepoint(1, "more", "s6"));
     assertTrue(scenario.last().isAccepted());
   }
@@ -180,7 +182,7 @@ class SavepointTest {
     assertEquals(JobStatus.STOPPING, scenario.job().status());
     scenario.then(request(1, CheckpointKind.FINAL, ""));
     refusal(scenario, Outcome.Code.CONFLICT);
-    scenario.then(new Event.StopJob("d", ONE, StopMode.DRAIN));
+    scenario.then(new JobEvent.StopJob("d", ONE, StopMode.DRAIN));
     refusal(scenario, Outcome.Code.CONFLICT);
     scenario
         .then(request(1, CheckpointKind.FINAL_SAVEPOINT, ""))
@@ -259,7 +261,9 @@ class SavepointTest {
   @Test
   void transactionsOfAJobThatHasEndedAreCommittedByTheNext() {
     Scenario scenario =
-        saved().then(new Event.StopJob("x", ONE, StopMode.CANCEL)).then(submitFrom("nightly", JOB));
+        saved()
+            .then(new JobEvent.StopJob("x", ONE, StopMode.CANCEL))
+            .then(submitFrom("nightly", JOB));
     RestoreOrigin origin = scenario.state().existing(TWO).savepoints().origin();
     assertFalse(Objects.requireNonNull(origin).leavesTransactions());
   }
@@ -272,7 +276,7 @@ class SavepointTest {
     Scenario scenario = saved().then(submitFrom("nightly", sourceOnly));
     assertTrue(refusal(scenario, Outcome.Code.INVALID).contains("state of operator count"));
     scenario.then(
-        new Event.SubmitJob(
+        new JobEvent.SubmitJob(
             "again",
             sourceOnly,
             new RestoreWish(ONE, "nightly", List.of("write", "count"), false)));

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -30,13 +31,13 @@ final class ScaleMoves {
       if (random.nextInt(4) == 0) {
         operators.put("read", 1 + random.nextInt(3));
       }
-      return new Event.RescaleJob(requestId, job.id(), 1 + random.nextInt(3), operators, "ada");
+      return new JobEvent.RescaleJob(requestId, job.id(), 1 + random.nextInt(3), operators, "ada");
     }
-    return random.nextInt(250) == 0 ? new Event.RestartJob(requestId, job.id(), "bob") : null;
+    return random.nextInt(250) == 0 ? new JobEvent.RestartJob(requestId, job.id(), "bob") : null;
   }
 
   Event submit(JobSpec spec, String requestId) {
     List<String> dropped = random.nextInt(5) == 0 ? List.of("read") : List.of();
-    return new Event.SubmitJob(requestId, spec, RestoreWish.continuing(dropped));
+    return new JobEvent.SubmitJob(requestId, spec, RestoreWish.continuing(dropped));
   }
 }

@@ -2,6 +2,8 @@ package io.cairn.coordinator.checkpoint;
 
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -28,14 +30,14 @@ public final class Scenario {
   /** A cluster with agents a1 (incarnation 1) and a2 (2). */
   public static Scenario bootstrapped() {
     return new Scenario()
-        .then(new Event.Bootstrap("cluster-x"))
+        .then(new MemberEvent.Bootstrap("cluster-x"))
         .then(Samples.register("a1", "n1", 40))
         .then(Samples.register("a2", "n2", 40));
   }
 
   /** Besides, job 1 of the specification is submitted. */
   public static Scenario submitted(JobSpec spec) {
-    return bootstrapped().then(new Event.SubmitJob("submit-1", spec));
+    return bootstrapped().then(new JobEvent.SubmitJob("submit-1", spec));
   }
 
   /** Besides, its first attempt is DEPLOYING on a1. */

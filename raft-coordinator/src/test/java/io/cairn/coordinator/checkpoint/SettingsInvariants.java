@@ -4,6 +4,7 @@ import static io.cairn.coordinator.checkpoint.Invariants.require;
 import static io.cairn.coordinator.checkpoint.Invariants.same;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.setting.SettingsChange;
@@ -35,11 +36,11 @@ final class SettingsInvariants {
           && !old.schedule().settings().equals(job.schedule().settings())) {
         Event cause = UpgradeInvariants.isDone(old, job) ? ofUpgrade(job, after) : event;
         require(
-            cause instanceof Event.SettingsChanged change
+            cause instanceof JobEvent.SettingsChanged change
                 && change.job().equals(job.id())
                 && outcome.isAccepted(),
             "settings changed without a person");
-        checkChange((Event.SettingsChanged) cause, old, job, after);
+        checkChange((JobEvent.SettingsChanged) cause, old, job, after);
       }
       checkJitter(old, job, after);
     }
@@ -49,7 +50,7 @@ final class SettingsInvariants {
   /** Returns the change that the user has asked for together with the job's upgrade. */
   private static Event ofUpgrade(JobState job, ClusterState after) {
     Upgrade upgrade = job.versions().upgrade();
-    return new Event.SettingsChanged(
+    return new JobEvent.SettingsChanged(
         "upgrade-" + upgrade.id(),
         job.id(),
         upgrade.request().who(),
@@ -58,7 +59,7 @@ final class SettingsInvariants {
   }
 
   private void checkChange(
-      Event.SettingsChanged event, JobState old, JobState job, ClusterState after) {
+      JobEvent.SettingsChanged event, JobState old, JobState job, ClusterState after) {
     SortedMap<Setting, Long> wanted = old.schedule().settings();
     wanted.putAll(event.values());
     require(wanted.equals(job.schedule().settings()), "settings are not what was asked for");

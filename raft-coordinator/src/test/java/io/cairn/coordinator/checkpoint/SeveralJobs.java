@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.member.CounterFloors;
@@ -49,7 +51,7 @@ public final class SeveralJobs {
   /** Returns a cluster at this format level, whose agents a1, a2, ... have so many slots. */
   public static SeveralJobs atLevel(int level, int... slots) {
     SeveralJobs cluster = new SeveralJobs();
-    cluster.then(new Event.Bootstrap("cluster-x")).then(new MemberEvent.FormatRaised(level));
+    cluster.then(new MemberEvent.Bootstrap("cluster-x")).then(new MemberEvent.FormatRaised(level));
     for (int i = 0; i < slots.length; i++) {
       cluster.join("a" + (i + 1), slots[i]);
     }
@@ -137,12 +139,12 @@ public final class SeveralJobs {
 
   @CanIgnoreReturnValue
   public SeveralJobs submit(JobSpec spec, @Nullable RestoreWish wish) {
-    return then(new Event.SubmitJob(request(), spec, wish));
+    return then(new JobEvent.SubmitJob(request(), spec, wish));
   }
 
   @CanIgnoreReturnValue
   public SeveralJobs restore(JobSpec spec, ForeignCheckpoint from, boolean mismatchAccepted) {
-    return then(new Event.RestoreJob(request(), spec, from, mismatchAccepted));
+    return then(new JobEvent.RestoreJob(request(), spec, from, mismatchAccepted));
   }
 
   /** Proposes an attempt in which instance i of each operator runs on the i-th of the agents. */
@@ -156,7 +158,7 @@ public final class SeveralJobs {
       }
     }
     return then(
-        new Event.StartAttempt(job.id(), job.attemptNumber(), job.newestCompleted(), places));
+        new JobEvent.StartAttempt(job.id(), job.attemptNumber(), job.newestCompleted(), places));
   }
 
   /** Submits a job, and lets it run on these agents. */
@@ -182,7 +184,7 @@ public final class SeveralJobs {
   @CanIgnoreReturnValue
   public SeveralJobs failByStore(String name) {
     return then(
-        ((Event.TaskStatusUpdate) report(name, 0, TaskPhase.FAILED, 0)).withStoreOutage(true));
+        ((JobEvent.TaskStatusUpdate) report(name, 0, TaskPhase.FAILED, 0)).withStoreOutage(true));
   }
 
   /** Returns a report of a task of the job's newest attempt. */
@@ -220,7 +222,8 @@ public final class SeveralJobs {
 
   @CanIgnoreReturnValue
   public SeveralJobs askToStop(String name, String savepoint) {
-    return then(new Event.StopJob(request(), job(name).id(), StopMode.SAVEPOINT, savepoint, "ada"));
+    return then(
+        new JobEvent.StopJob(request(), job(name).id(), StopMode.SAVEPOINT, savepoint, "ada"));
   }
 
   /** Stops a job with a savepoint, until it is FINISHED. */
@@ -236,18 +239,18 @@ public final class SeveralJobs {
 
   @CanIgnoreReturnValue
   public SeveralJobs delete(JobId job, String savepoint) {
-    return then(new Event.SavepointDeleted(request(), job, savepoint, "ada")).accepted();
+    return then(new CheckpointEvent.SavepointDeleted(request(), job, savepoint, "ada")).accepted();
   }
 
   @CanIgnoreReturnValue
   public SeveralJobs cancel(String name) {
-    return then(new Event.StopJob(request(), job(name).id(), StopMode.CANCEL)).accepted();
+    return then(new JobEvent.StopJob(request(), job(name).id(), StopMode.CANCEL)).accepted();
   }
 
   @CanIgnoreReturnValue
   public SeveralJobs rescale(String name, int parallelism) {
     return then(
-        new Event.RescaleJob(request(), job(name).id(), parallelism, new TreeMap<>(), "ada"));
+        new JobEvent.RescaleJob(request(), job(name).id(), parallelism, new TreeMap<>(), "ada"));
   }
 
   @CanIgnoreReturnValue

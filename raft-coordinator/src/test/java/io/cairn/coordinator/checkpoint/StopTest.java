@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -29,7 +30,7 @@ class StopTest {
 
   private static Event stop(StopMode mode, String requestId) {
     String name = mode == StopMode.SAVEPOINT ? "last" : "";
-    return new Event.StopJob(requestId, ONE, mode, name, "ada");
+    return new JobEvent.StopJob(requestId, ONE, mode, name, "ada");
   }
 
   private static Scenario stopping() {

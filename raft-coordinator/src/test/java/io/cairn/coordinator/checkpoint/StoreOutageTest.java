@@ -6,7 +6,9 @@ import static io.cairn.coordinator.checkpoint.Samples.start;
 import static io.cairn.coordinator.checkpoint.Samples.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.failure.RestartBudget;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -31,7 +33,7 @@ class StoreOutageTest {
   }
 
   private static Event blamingStore(long attempt, TaskPhase phase, long checkpoint) {
-    return ((Event.TaskStatusUpdate) status(1, attempt, 1, phase, checkpoint))
+    return ((JobEvent.TaskStatusUpdate) status(1, attempt, 1, phase, checkpoint))
         .withStoreOutage(true);
   }
 
@@ -57,7 +59,7 @@ class StoreOutageTest {
     Scenario scenario = running(RuleLevel.STORE_OUTAGES, 1);
     for (int n = 1; n <= LONG_OUTAGE; n++) {
       Event timeout =
-          new Event.AbortCheckpoint(
+          new CheckpointEvent.AbortCheckpoint(
               new JobId(1), new CheckpointId(n), AbortReason.TIMEOUT, "why", 1, "", "", true);
       scenario.then(request(1, CheckpointKind.PERIODIC, "")).passing(10_000);
       scenario.then(n % 2 == 0 ? timeout : blamingStore(n, TaskPhase.DECLINED, n));

@@ -14,7 +14,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -148,7 +149,7 @@ class TablesTest {
             s ->
                 s.then(abort(1, 1, AbortReason.PERSON))
                     .then(
-                        new Event.FilesDeleted(
+                        new CheckpointEvent.FilesDeleted(
                             new JobId(1), List.of(), List.of(new CheckpointId(1)))),
             CheckpointStatus.DISCARDED),
         checkpoint(
@@ -202,7 +203,7 @@ class TablesTest {
             JobStatus.FINISHED),
         Arguments.of(
             "cancelled",
-            Scenario.running(job).then(new Event.StopJob("x", new JobId(1), StopMode.CANCEL)),
+            Scenario.running(job).then(new JobEvent.StopJob("x", new JobId(1), StopMode.CANCEL)),
             JobStatus.CANCELLED));
   }
 

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.event.TimelineEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
@@ -42,13 +44,13 @@ class TimelineTest {
 
   @BeforeEach
   void twoJobsRun() {
-    apply(0, new Event.Bootstrap("c"), new MemberEvent.LeaderStarted(1, "c1"));
+    apply(0, new MemberEvent.Bootstrap("c"), new MemberEvent.LeaderStarted(1, "c1"));
     apply(5, Samples.register("a1", "n1", 8));
     apply(5, new MemberEvent.FormatRaised(RuleLevel.TIMELINE));
     for (String name : List.of("noisy", "quiet")) {
       apply(
           5,
-          new Event.SubmitJob(name, Samples.sourceOnly(name)),
+          new JobEvent.SubmitJob(name, Samples.sourceOnly(name)),
           new TimelineEvent.RequestedBy("ada"));
       start(name);
     }
@@ -58,7 +60,7 @@ class TimelineTest {
     JobState job = state.jobNamed(name);
     apply(
         10_000,
-        new Event.StartAttempt(
+        new JobEvent.StartAttempt(
             job.id(), job.attemptNumber(), job.newestCompleted(), List.of(Scenario.PLACE)));
     report(name, TaskPhase.RUNNING, "");
   }
@@ -67,26 +69,27 @@ class TimelineTest {
     JobState job = state.jobNamed(name);
     apply(
         5,
-        new Event.TaskStatusUpdate(job.id(), job.attemptNumber(), 0, phase, CheckpointId.NONE, "")
+        new JobEvent.TaskStatusUpdate(
+                job.id(), job.attemptNumber(), 0, phase, CheckpointId.NONE, "")
             .withTexts(why, why));
   }
 
   private void checkpoint(long millis) {
     JobState job = state.jobNamed("noisy");
-    apply(1_000, new Event.CheckpointRequest(job.id(), CheckpointKind.PERIODIC, ""));
+    apply(1_000, new CheckpointEvent.CheckpointRequest(job.id(), CheckpointKind.PERIODIC, ""));
     CheckpointId id = state.jobNamed("noisy").counters().lastCheckpoint();
     apply(
         millis,
-        new Event.CheckpointComplete(
+        new CheckpointEvent.CheckpointComplete(
             job.id(),
             job.attemptNumber(),
             0,
             id,
             SnapshotHandle.inline(new byte[1], 1),
             SnapshotStats.of(0, 1, millis)),
-        new Event.MetadataDurable(job.id(), id, 100, 1));
+        new CheckpointEvent.MetadataDurable(job.id(), id, 100, 1));
     for (CheckpointState old : state.jobNamed("noisy").discardable()) {
-      apply(0, new Event.FilesDeleted(job.id(), List.of(), List.of(old.id())));
+      apply(0, new CheckpointEvent.FilesDeleted(job.id(), List.of(), List.of(old.id())));
     }
   }
 
@@ -113,7 +116,7 @@ class TimelineTest {
   @Test
   void aRepeatedRequestIsOneCommand() {
     long before = state.timeline().sequence();
-    Event stop = new Event.StopJob("r", new JobId(2), StopMode.CANCEL);
+    Event stop = new JobEvent.StopJob("r", new JobId(2), StopMode.CANCEL);
     apply(
         5, stop, new TimelineEvent.RequestedBy("bob"), stop, new TimelineEvent.RequestedBy("bob"));
     assertEquals(

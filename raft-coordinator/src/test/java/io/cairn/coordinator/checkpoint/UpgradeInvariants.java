@@ -4,7 +4,7 @@ import static io.cairn.coordinator.checkpoint.Invariants.require;
 import static io.cairn.coordinator.checkpoint.Invariants.same;
 
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.event.JobHeld;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -110,8 +110,8 @@ final class UpgradeInvariants {
             >= upgrade.request().timeoutMillis();
     boolean cannotRun =
         old.status() == JobStatus.HELD
-            || event instanceof JobHeld
-            || (event instanceof Event.TaskStatusUpdate damage
+            || event instanceof JobEvent.JobHeld
+            || (event instanceof JobEvent.TaskStatusUpdate damage
                 && damage.phase() == TaskPhase.FAILED
                 && !damage.checkpoint().isNone())
             || old.budget().counted() >= old.policy().get(Setting.MAX_RESTARTS);

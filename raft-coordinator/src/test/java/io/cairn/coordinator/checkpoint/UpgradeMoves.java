@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
@@ -39,7 +40,7 @@ final class UpgradeMoves {
     versions = state.hasLevel(RuleLevel.ROLLBACK);
     Upgrade upgrade = job.versions().inProgress();
     if (upgrade != null && random.nextInt(12) == 0) {
-      return new Event.UpgradeOverdue(job.id());
+      return new VersionEvent.UpgradeOverdue(job.id());
     }
     if (upgrade != null && upgrade.status() == UpgradeStatus.PREPARING && random.nextInt(6) == 0) {
       return Samples.request(job.id().value(), CheckpointKind.UPGRADE, "");
@@ -83,7 +84,7 @@ final class UpgradeMoves {
         versions && random.nextInt(4) == 0
             ? new VersionStep(random.nextInt(4), random.nextBoolean())
             : VersionStep.FORWARD;
-    return new Event.UpgradeJob(
+    return new VersionEvent.UpgradeJob(
         requestId,
         job.id(),
         new UpgradeRequest(to, dropped, new TreeMap<>(settings), 20_000, "ada", probation, step));
@@ -111,7 +112,7 @@ final class UpgradeMoves {
     return switch (random.nextInt(4)) {
       case 0 -> new VersionEvent.CutExpired(job.id());
       case 1 ->
-          new Event.SettingsChanged(
+          new JobEvent.SettingsChanged(
               requestId,
               job.id(),
               "ada",

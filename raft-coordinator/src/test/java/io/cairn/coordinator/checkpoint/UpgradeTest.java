@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
+import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
@@ -47,7 +50,7 @@ class UpgradeTest {
           .withGraph(
               new JobGraph(
                   List.of(OperatorNode.of("read", OperatorNode.Kind.SOURCE, 1)), List.of(), 128));
-  private static final Event OVERDUE = new Event.UpgradeOverdue(JOB);
+  private static final Event OVERDUE = new VersionEvent.UpgradeOverdue(JOB);
 
   /** Checkpoint 1 is complete, and the upgrade is requested. */
   private static Scenario preparing(JobSpec to, String... dropped) {
@@ -250,9 +253,9 @@ class UpgradeTest {
     Scenario scenario = starting();
     String why = "is being upgraded";
 
-    assertRefused(scenario, new Event.StopJob("a", JOB, StopMode.DRAIN), why);
-    assertRefused(scenario, new Event.StopJob("b", JOB, StopMode.SAVEPOINT), why);
-    assertRefused(scenario, new Event.RescaleJob("c", JOB, 3, new TreeMap<>(), "ada"), why);
+    assertRefused(scenario, new JobEvent.StopJob("a", JOB, StopMode.DRAIN), why);
+    assertRefused(scenario, new JobEvent.StopJob("b", JOB, StopMode.SAVEPOINT), why);
+    assertRefused(scenario, new JobEvent.RescaleJob("c", JOB, 3, new TreeMap<>(), "ada"), why);
     assertRefused(scenario, Samples.savepoint(1, "early", "d"), why);
     assertRefused(scenario, Samples.upgrade(1, "e", OLD), why);
   }
@@ -260,13 +263,15 @@ class UpgradeTest {
   @Test
   void aCancelledJobKeepsTheVersionThatWroteItsState() {
     assertRolledBack(
-        starting().then(new Event.StopJob("stop", JOB, StopMode.CANCEL)), "the job is CANCELLED");
+        starting().then(new JobEvent.StopJob("stop", JOB, StopMode.CANCEL)),
+        "the job is CANCELLED");
   }
 
   @Test
   void aRestartGivesUpANewVersionThatHasNoCheckpoint() {
     assertRolledBack(
-        starting().then(new Event.RestartJob("again", JOB, "bob")), "the job was restarted by bob");
+        starting().then(new JobEvent.RestartJob("again", JOB, "bob")),
+        "the job was restarted by bob");
   }
 
   @Test
@@ -335,7 +340,7 @@ class UpgradeTest {
     return Scenario.running(OLD)
         .then(Samples.request(1, CheckpointKind.PERIODIC, ""))
         .then(
-            new Event.CheckpointComplete(
+            new CheckpointEvent.CheckpointComplete(
                 JOB, new Attempt(1), 1, new CheckpointId(1), handle, stats))
         .allAcked(1, 1)
         .then(Samples.durable(1, 1));
@@ -352,7 +357,8 @@ class UpgradeTest {
     assertTrue(new LibraryUse(scenario.state()).isUsed(library));
 
     scenario.then(
-        new Event.FilesDeleted(JOB, List.of(), List.of(new CheckpointId(1), new CheckpointId(2))));
+        new CheckpointEvent.FilesDeleted(
+            JOB, List.of(), List.of(new CheckpointId(1), new CheckpointId(2))));
 
     assertFalse(new LibraryUse(scenario.state()).isUsed(library));
   }

@@ -2,7 +2,7 @@ package io.cairn.coordinator.checkpoint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -54,7 +54,7 @@ abstract class VersionsFixture {
   /** Takes a cut, and lets the new version complete one checkpoint. */
   void upgrade(JobSpec to, VersionStep step, String... dropped) {
     var request = new UpgradeRequest(to, List.of(dropped), new TreeMap<>(), 20_000, "ada", 0, step);
-    scenario.then(new Event.UpgradeJob("request-" + ++requests, JOB, request));
+    scenario.then(new VersionEvent.UpgradeJob("request-" + ++requests, JOB, request));
     long cut = scenario.job().counters().lastCheckpoint().value() + 1;
     scenario.then(Samples.request(1, CheckpointKind.UPGRADE, "")).allAcked(attempt(), cut);
     scenario.then(Samples.durable(1, cut)).then(Samples.committed(1, attempt(), 2, cut));
@@ -74,12 +74,12 @@ abstract class VersionsFixture {
   }
 
   void cancel() {
-    scenario.then(new Event.StopJob("request-" + ++requests, JOB, StopMode.CANCEL));
+    scenario.then(new JobEvent.StopJob("request-" + ++requests, JOB, StopMode.CANCEL));
   }
 
   void set(Setting setting, long value) {
     scenario.then(
-        new Event.SettingsChanged(
+        new JobEvent.SettingsChanged(
             "request-" + ++requests, JOB, "ada", 0, new TreeMap<>(Map.of(setting, value))));
   }
 

@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
@@ -48,9 +49,9 @@ class AckRunCodecTest {
     if (random.nextInt(10) == 0) {
       byte[] bytes = new byte[random.nextInt(20)];
       random.nextBytes(bytes);
-      Event.CheckpointComplete ack =
-          (Event.CheckpointComplete) Samples.inlineAck(1, 1, i, checkpoint);
-      return new Event.CheckpointComplete(
+      CheckpointEvent.CheckpointComplete ack =
+          (CheckpointEvent.CheckpointComplete) Samples.inlineAck(1, 1, i, checkpoint);
+      return new CheckpointEvent.CheckpointComplete(
           ack.job(),
           ack.attempt(),
           ack.task(),
@@ -105,7 +106,7 @@ class AckRunCodecTest {
     Random random = new Random(seed);
     List<Event> acks = new ArrayList<>();
     while (acks.size() < 50) {
-      if (event(random, acks.size()) instanceof Event.CheckpointComplete ack) {
+      if (event(random, acks.size()) instanceof CheckpointEvent.CheckpointComplete ack) {
         acks.add(ack);
       }
     }
@@ -118,7 +119,8 @@ class AckRunCodecTest {
 
   @Test
   void numbersOfAnySizeAreReadAsTheyWereWritten() throws Exception {
-    Event.CheckpointComplete ack = (Event.CheckpointComplete) Samples.inlineAck(1, 1, 0, 7);
+    CheckpointEvent.CheckpointComplete ack =
+        (CheckpointEvent.CheckpointComplete) Samples.inlineAck(1, 1, 0, 7);
     List<Event> acks = new ArrayList<>();
     for (int shift = 0; shift < 63; shift++) {
       long big = 1L << shift;
@@ -132,7 +134,7 @@ class AckRunCodecTest {
               big,
               InlineBytes.EMPTY);
       acks.add(
-          new Event.CheckpointComplete(
+          new CheckpointEvent.CheckpointComplete(
               ack.job(),
               ack.attempt(),
               (int) -big,
@@ -156,7 +158,7 @@ class AckRunCodecTest {
     int refused = 0;
     for (int length = 0; length < whole.size(); length++) {
       try {
-        Event.AckRun read = AckRunCodec.decode(whole.substring(0, length).toByteArray());
+        CheckpointEvent.AckRun read = AckRunCodec.decode(whole.substring(0, length).toByteArray());
         assertEquals(List.of(), read.acks(), "of " + length + " bytes");
       } catch (IllegalArgumentException expected) {
         refused++;
@@ -206,11 +208,14 @@ class AckRunCodecTest {
   }
 
   /** The acks among the events, as if all were of the checkpoint of the first. */
-  private static Event.AckRun run(List<Event> events) {
-    List<Event.Acked> all =
-        events.stream().filter(Event.Acked.class::isInstance).map(Event.Acked.class::cast).toList();
-    Event.Acked first = all.get(0);
-    return new Event.AckRun(
+  private static CheckpointEvent.AckRun run(List<Event> events) {
+    List<CheckpointEvent.Acked> all =
+        events.stream()
+            .filter(CheckpointEvent.Acked.class::isInstance)
+            .map(CheckpointEvent.Acked.class::cast)
+            .toList();
+    CheckpointEvent.Acked first = all.get(0);
+    return new CheckpointEvent.AckRun(
         first.job(),
         first.attempt(),
         first.checkpoint(),

@@ -11,7 +11,7 @@ import com.google.protobuf.UnknownFieldSet;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
 import io.cairn.coordinator.checkpoint.event.Batch;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.setting.SettingsChange;
@@ -149,7 +149,7 @@ class CodecsTest {
         MetadataCodec.encode(
             scenario
                 .then(Samples.register("a9", "n9", 1))
-                .then(new Event.SubmitJob("s9", Samples.sourceOnly("other")))
+                .then(new JobEvent.SubmitJob("s9", Samples.sourceOnly("other")))
                 .state(),
             new JobId(1),
             new CheckpointId(1));

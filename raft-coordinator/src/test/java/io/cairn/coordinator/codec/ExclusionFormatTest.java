@@ -7,6 +7,7 @@ import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.member.Exclusion;
 import io.cairn.coordinator.checkpoint.member.Symptom;
@@ -32,11 +33,11 @@ class ExclusionFormatTest {
   static List<Event> events() {
     JobSpec spec = Samples.sourceOnly("job");
     return List.of(
-        new Event.Bootstrap("cluster-1"),
+        new MemberEvent.Bootstrap("cluster-1"),
         new MemberEvent.FormatRaised(RuleLevel.EXCLUSIONS),
         Samples.register("a1", "n1", 8),
         Samples.register("a2", "n2", 8),
-        new Event.SubmitJob(
+        new JobEvent.SubmitJob(
             "job", spec.withPolicy(spec.policy().with(Setting.RESTART_STUCK_TASKS, 1))),
         Samples.start(1, 0, 0, 1, new Placement(SICK, new Incarnation(1))),
         new HealthEvent.AgentExcluded(SICK, 0, Symptom.DISK, "its disk fails"),

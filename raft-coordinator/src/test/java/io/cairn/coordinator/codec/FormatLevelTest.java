@@ -12,7 +12,9 @@ import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
+import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
@@ -57,7 +59,7 @@ class FormatLevelTest {
     if (level == 13) {
       return SeveralJobs.withAllOfLevel13().state();
     }
-    List<Event> events = new ArrayList<>(List.of(new Event.Bootstrap("cluster-1")));
+    List<Event> events = new ArrayList<>(List.of(new MemberEvent.Bootstrap("cluster-1")));
     if (level > FormatLevel.FIRST) {
       events.add(new MemberEvent.FormatRaised(level));
     }
@@ -69,7 +71,7 @@ class FormatLevelTest {
     }
     if (level >= 7) {
       var override = new BadRecordOverride("read", BadRecordOverride.Action.DEAD_LETTER, 5, "ada");
-      events.add(new Event.BadRecordsOverridden("bad", new JobId(3), override));
+      events.add(new JobEvent.BadRecordsOverridden("bad", new JobId(3), override));
     }
     if (level >= 8) {
       events.addAll(chainsThatFillAnAgent());
@@ -81,7 +83,7 @@ class FormatLevelTest {
       events.add(Samples.settings(4, "standby", Setting.STANDBY_COPIES, 1L));
     }
     if (level >= 10) {
-      events.add(new Event.SubmitJob("libraries", jobWithLibraries()));
+      events.add(new JobEvent.SubmitJob("libraries", jobWithLibraries()));
     }
     if (level >= 11) {
       events.addAll(upgrades());
@@ -111,10 +113,10 @@ class FormatLevelTest {
             new Scaling.Trouble("cause", "remedy"));
     return List.of(
         Samples.register("a6", "n6", 8),
-        new Event.SubmitJob("scaled", Samples.sourceOnly("scaled")),
+        new JobEvent.SubmitJob("scaled", Samples.sourceOnly("scaled")),
         Samples.settings(7, "range", Setting.MAX_PARALLELISM, 4L, Setting.JOB_LIST, 1L),
         Samples.start(7, 0, 0, 1, place),
-        new Event.LoadMeasured(new JobId(7), new Attempt(1), scaling),
+        new JobEvent.LoadMeasured(new JobId(7), new Attempt(1), scaling),
         new AgentEvent.AgentStopping(place.agent(), place.incarnation()));
   }
 
@@ -159,10 +161,10 @@ class FormatLevelTest {
     JobSpec third = Samples.withJar(first, '3');
     List<Event> events = new ArrayList<>();
     events.add(Samples.register("a5", "n5", 8));
-    events.add(new Event.SubmitJob("upgraded", first));
+    events.add(new JobEvent.SubmitJob("upgraded", first));
     events.addAll(attemptWithCheckpoint(1, 1, place));
-    events.add(new Event.RescaleJob("wider", new JobId(6), 2, new TreeMap<>(), "ada"));
-    events.add(new Event.RestartJob("now", new JobId(6), "ada"));
+    events.add(new JobEvent.RescaleJob("wider", new JobId(6), 2, new TreeMap<>(), "ada"));
+    events.add(new JobEvent.RestartJob("now", new JobId(6), "ada"));
     events.addAll(attemptWithCheckpoint(2, 2, place));
     events.add(Samples.upgrade(6, "second", second, "read/position"));
     events.add(Samples.request(6, CheckpointKind.UPGRADE, ""));
@@ -173,12 +175,12 @@ class FormatLevelTest {
     events.add(Samples.status(6, 3, 0, TaskPhase.RUNNING, 0));
     events.add(Samples.request(6, CheckpointKind.PERIODIC, ""));
     events.addAll(List.of(Samples.inlineAck(6, 3, 0, 4), Samples.durable(6, 4)));
-    events.add(new Event.RestartJob("again", new JobId(6), "ada"));
+    events.add(new JobEvent.RestartJob("again", new JobId(6), "ada"));
     events.add(
         Samples.upgrade(6, "third", third, List.of("read/count"), Map.of(Setting.RETAINED, 5L)));
     events.add(Samples.start(6, 3, 4, 1, place));
     events.add(Samples.status(6, 4, 0, TaskPhase.RUNNING, 0));
-    events.add(new Event.UpgradeOverdue(new JobId(6)));
+    events.add(new VersionEvent.UpgradeOverdue(new JobId(6)));
     events.add(Samples.status(6, 4, 0, TaskPhase.FAILED, 0));
     return events;
   }
@@ -200,7 +202,7 @@ class FormatLevelTest {
   private static List<Event> jobWithAGoalOfWhichARegionIsDown() {
     List<Event> events = new ArrayList<>();
     events.add(Samples.register("a1", "n1", 4));
-    events.add(new Event.SubmitJob("submit", Samples.apart("job", 2)));
+    events.add(new JobEvent.SubmitJob("submit", Samples.apart("job", 2)));
     events.add(
         Samples.settings(
             1, "goal", Setting.RECOVERY_GOAL_MILLIS, 30_000L, Setting.OVERHEAD_PERCENT, 2L));
@@ -216,14 +218,14 @@ class FormatLevelTest {
     Placement place = new Placement(new AgentId("a2"), new Incarnation(2));
     return List.of(
         Samples.register("a2", "n2", 4),
-        new Event.SubmitJob("first", Samples.sourceOnly("changed")),
+        new JobEvent.SubmitJob("first", Samples.sourceOnly("changed")),
         Samples.start(2, 0, 0, 1, place),
         Samples.status(2, 1, 0, TaskPhase.RUNNING, 0),
         Samples.request(2, CheckpointKind.PERIODIC, ""),
         Samples.inlineAck(2, 1, 0, 1),
         Samples.durable(2, 1),
-        new Event.StopJob("stop", new JobId(2), StopMode.CANCEL),
-        new Event.SubmitJob(
+        new JobEvent.StopJob("stop", new JobId(2), StopMode.CANCEL),
+        new JobEvent.SubmitJob(
             "second",
             Samples.sourceOnly("changed"),
             RestoreWish.continuing(List.of("read/position"))));
@@ -243,7 +245,7 @@ class FormatLevelTest {
             8);
     return List.of(
         Samples.register("a3", "n3", 2),
-        new Event.SubmitJob("chains", Samples.spec("chains", graph, Samples.POLICY)),
+        new JobEvent.SubmitJob("chains", Samples.spec("chains", graph, Samples.POLICY)),
         Samples.start(4, 0, 0, 3, new Placement(new AgentId("a3"), new Incarnation(3))),
         Samples.status(4, 1, 0, TaskPhase.FAILED, 0));
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
@@ -50,7 +51,7 @@ class GoldenFilesTest {
       Batch batch = LogCodec.decode(HexFormat.of().parseHex(line));
       assertEquals(line, HexFormat.of().formatHex(LogCodec.encode(batch)), "written as before");
       for (Event event : batch.events()) {
-        if (event instanceof Event.MetadataDurable durable) {
+        if (event instanceof CheckpointEvent.MetadataDurable durable) {
           byte[] file = MetadataCodec.encode(state, durable.job(), durable.checkpoint());
           assertEquals(
               new MetadataStamp(durable.length(), durable.crc32c()), MetadataCodec.stampOf(file));

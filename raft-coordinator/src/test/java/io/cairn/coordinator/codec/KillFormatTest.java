@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.StateMachine;
-import io.cairn.coordinator.checkpoint.event.AgentKilled;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.AgentKill;
@@ -36,15 +37,15 @@ class KillFormatTest {
   static List<Event> events() {
     JobSpec spec = Samples.sourceOnly("job");
     return List.of(
-        new Event.Bootstrap("cluster-1"),
+        new MemberEvent.Bootstrap("cluster-1"),
         new MemberEvent.FormatRaised(RuleLevel.LOGGED_KILLS),
         Samples.register("a1", "n1", 8),
-        new Event.SubmitJob(
+        new JobEvent.SubmitJob(
             "job",
             spec.withPolicy(spec.policy().with(Setting.CANCELLATION_TIMEOUT_MILLIS, 15_000))),
         Samples.start(1, 0, 0, 1, PROCESS),
         Samples.register("a1", "n2", 8),
-        new AgentKilled(KILL));
+        new AgentEvent.AgentKilled(KILL));
   }
 
   static ClusterState state() {

@@ -7,6 +7,7 @@ import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -29,13 +30,13 @@ class PoolFormatTest {
   /** Returns events that write every field of these formats. */
   static List<Event> events() {
     return List.of(
-        new Event.Bootstrap("cluster-1"),
+        new MemberEvent.Bootstrap("cluster-1"),
         new MemberEvent.FormatRaised(RuleLevel.POOLS),
         register("a1", "red"),
         register("a2", "blue"),
-        new Event.SubmitJob("job", Samples.sourceOnly("job").withPool("red")),
+        new JobEvent.SubmitJob("job", Samples.sourceOnly("job").withPool("red")),
         Samples.start(1, 0, 0, 1, new Placement(new AgentId("a1"), new Incarnation(1))),
-        new Event.MoveJob("move", JOB, "blue", new TreeMap<>(Map.of("a2", 1)), "ada"));
+        new JobEvent.MoveJob("move", JOB, "blue", new TreeMap<>(Map.of("a2", 1)), "ada"));
   }
 
   private static Event register(String id, String pool) {
@@ -59,9 +60,10 @@ class PoolFormatTest {
   @Test
   void onlyANamedPoolNeedsTheLevel() {
     JobSpec spec = Samples.sourceOnly("job");
-    assertEquals(1, RequiredLevel.of(new Event.SubmitJob("job", spec.withPool("default"))).level());
+    assertEquals(
+        1, RequiredLevel.of(new JobEvent.SubmitJob("job", spec.withPool("default"))).level());
     assertEquals(
         RuleLevel.POOLS,
-        RequiredLevel.of(new Event.SubmitJob("job", spec.withPool("red"))).level());
+        RequiredLevel.of(new JobEvent.SubmitJob("job", spec.withPool("red"))).level());
   }
 }

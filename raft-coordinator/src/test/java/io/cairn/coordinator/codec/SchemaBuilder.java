@@ -1,6 +1,7 @@
 package io.cairn.coordinator.codec;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -141,7 +142,7 @@ final class SchemaBuilder {
       return Shape.of("string");
     }
     if (format instanceof ValueFormat.Bytes) {
-      boolean isRun = type.equals(Event.AckRun.class);
+      boolean isRun = type.equals(CheckpointEvent.AckRun.class);
       return Shape.of(isRun ? define("AckRun", AckRunCodec.class, this::columns) : "bytes");
     }
     if (format instanceof ValueFormat.Messages messages) {
@@ -306,7 +307,7 @@ final class SchemaBuilder {
     if (outer == SnapshotRecords.class) {
       return "Snapshot" + type.getSimpleName();
     }
-    boolean alone = outer == null || outer == Event.class || outer == LogCodec.class;
+    boolean alone = outer == null || Event.class.isAssignableFrom(outer) || outer == LogCodec.class;
     return (alone ? "" : outer.getSimpleName()) + type.getSimpleName();
   }
 

@@ -12,11 +12,10 @@ import io.cairn.coordinator.checkpoint.Scenario;
 import io.cairn.coordinator.checkpoint.SeveralJobs;
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.BackupEnded;
 import io.cairn.coordinator.checkpoint.event.Batch;
-import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.event.JobHeld;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
@@ -94,7 +93,7 @@ class SchemaDecodingTest {
     for (Event event : eventsOfVersions(new JobId(1), Samples.pipeline("job", 1).graph())) {
       read(event);
     }
-    read(new Event.SubmitJob("listed", Samples.sourceOnly("listed"), null, "ci"));
+    read(new JobEvent.SubmitJob("listed", Samples.sourceOnly("listed"), null, "ci"));
     for (Object record : rareRecords(scripted.state().existing(new JobId(1)))) {
       ByteArrayOutputStream out = new ByteArrayOutputStream();
       SnapshotRecords.write(record, out);
@@ -240,7 +239,7 @@ class SchemaDecodingTest {
     Attempt attempt = new Attempt(1);
     var back = new VersionStep(1, true, true);
     return List.of(
-        new Event.UpgradeJob(
+        new VersionEvent.UpgradeJob(
             "back",
             job,
             new UpgradeRequest(
@@ -251,7 +250,7 @@ class SchemaDecodingTest {
                 "ada",
                 8,
                 back)),
-        new Event.SubmitJob(
+        new JobEvent.SubmitJob(
             "back",
             Samples.spec("job", graph, Samples.POLICY.with(Setting.ROLLBACK_WINDOW_MILLIS, 5)),
             RestoreWish.continuing(List.of()).withStep(back)),
@@ -283,30 +282,30 @@ class SchemaDecodingTest {
     var skip = new BadRecordOverride("read", BadRecordOverride.Action.SKIP, 5, "ada");
     return List.of(
         Samples.register("a1", "n1", 4),
-        new Event.SubmitJob("submit", Samples.spec("job", graph, Samples.POLICY)),
+        new JobEvent.SubmitJob("submit", Samples.spec("job", graph, Samples.POLICY)),
         Samples.start(1, 0, 0, 1, Scenario.PLACE),
         Samples.status(1, 1, 0, TaskPhase.RUNNING, 0),
         Samples.request(1, CheckpointKind.PERIODIC, ""),
-        new Event.AckRun(job, attempt, checkpoint, List.of(new Ack(0, handle, stats))),
-        new Event.CheckpointComplete(job, attempt, 0, checkpoint, handle, stats),
-        new Event.BadRecordsOverridden("bad", job, skip),
-        new Event.SubmitJob("refused", Samples.spec("marked", marked, Samples.POLICY)),
-        new Event.FilesMissing(job, List.of(Samples.segment(1, 1, "lost"))),
+        new CheckpointEvent.AckRun(job, attempt, checkpoint, List.of(new Ack(0, handle, stats))),
+        new CheckpointEvent.CheckpointComplete(job, attempt, 0, checkpoint, handle, stats),
+        new JobEvent.BadRecordsOverridden("bad", job, skip),
+        new JobEvent.SubmitJob("refused", Samples.spec("marked", marked, Samples.POLICY)),
+        new CheckpointEvent.FilesMissing(job, List.of(Samples.segment(1, 1, "lost"))),
         new AgentEvent.AgentRemoved("remove", new AgentId("a2"), "ada"),
         new AgentEvent.RegisterAgent(
             new AgentId("a3"), "n3", "h", 1, 1, SalvageWait.NONE, "west", ""),
-        new Event.SubmitJob(
+        new JobEvent.SubmitJob(
             "copied",
             Samples.spec("copied", graph, Samples.POLICY.with(Setting.STANDBY_COPIES, 1))),
-        new Event.SubmitJob("libraries", FormatLevelTest.jobWithLibraries()),
+        new JobEvent.SubmitJob("libraries", FormatLevelTest.jobWithLibraries()),
         Samples.upgrade(1, "upgrade", Samples.spec("job", graph, Samples.POLICY), "read/position"),
-        new Event.UpgradeOverdue(job),
-        new JobHeld(job, new Attempt(3), "3 agents ran out of memory"),
-        new BackupEnded(job, true),
-        new BackupEnded(job, false),
-        new CheckpointsDeleted("delete", job, checkpoint, true),
+        new VersionEvent.UpgradeOverdue(job),
+        new JobEvent.JobHeld(job, new Attempt(3), "3 agents ran out of memory"),
+        new CheckpointEvent.BackupEnded(job, true),
+        new CheckpointEvent.BackupEnded(job, false),
+        new CheckpointEvent.CheckpointsDeleted("delete", job, checkpoint, true),
         new MemberEvent.EventsRefused("7-0a1b2c3d", List.of(new MemberEvent.EventPosition(7, 1))),
-        new Event.SubmitJob(
+        new JobEvent.SubmitJob(
             "scaled",
             Samples.spec(
                 "scaled",
@@ -318,13 +317,14 @@ class SchemaDecodingTest {
                     .with(Setting.SCALE_DOWN_DELAY_MILLIS, 60_000))),
         FormatLevelTest.aScaledJobOnAStoppingAgent().get(4),
         FormatLevelTest.aScaledJobOnAStoppingAgent().get(5),
-        new Event.SubmitJob("side", Samples.spec("side", withSideOutput, Samples.POLICY)),
+        new JobEvent.SubmitJob("side", Samples.spec("side", withSideOutput, Samples.POLICY)),
         failure(job, attempt, checkpoint),
-        new Event.AbortCheckpoint(job, checkpoint, AbortReason.TIMEOUT, "why", 0, "", "", true));
+        new CheckpointEvent.AbortCheckpoint(
+            job, checkpoint, AbortReason.TIMEOUT, "why", 0, "", "", true));
   }
 
   private static Event failure(JobId job, Attempt attempt, CheckpointId checkpoint) {
-    return new Event.TaskStatusUpdate(
+    return new JobEvent.TaskStatusUpdate(
         job,
         attempt,
         0,

@@ -7,7 +7,9 @@ import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.event.TimelineEvent;
 import io.cairn.coordinator.checkpoint.member.MemberDirectory;
@@ -40,11 +42,11 @@ class TimelineFormatTest {
     List<Event> events =
         new ArrayList<>(
             List.of(
-                new Event.Bootstrap("cluster-1"),
+                new MemberEvent.Bootstrap("cluster-1"),
                 new MemberEvent.FormatRaised(RuleLevel.TIMELINE),
                 new MemberEvent.LeaderStarted(2, "c2", "c1 died", 150),
                 Samples.register("a1", "n1", 8),
-                new Event.SubmitJob("job", Samples.pipeline("job", 2)),
+                new JobEvent.SubmitJob("job", Samples.pipeline("job", 2)),
                 new TimelineEvent.RequestedBy("ada"),
                 new TimelineEvent.AlarmChanged(
                     "link a1", true, "job", "a1", "the alarm link has ended", 1)));
@@ -52,11 +54,12 @@ class TimelineFormatTest {
     events.add(Samples.start(1, 0, 0, tasks, Scenario.PLACE));
     for (int task = 0; task < tasks; task++) {
       events.add(
-          new Event.TaskStatusUpdate(job, attempt, task, TaskPhase.RUNNING, CheckpointId.NONE, ""));
+          new JobEvent.TaskStatusUpdate(
+              job, attempt, task, TaskPhase.RUNNING, CheckpointId.NONE, ""));
     }
-    events.add(new Event.CheckpointRequest(job, CheckpointKind.PERIODIC, ""));
+    events.add(new CheckpointEvent.CheckpointRequest(job, CheckpointKind.PERIODIC, ""));
     events.add(
-        new Event.AbortCheckpoint(
+        new CheckpointEvent.AbortCheckpoint(
             job, new CheckpointId(1), AbortReason.PERSON, "enough", 1, "abort", "ada", false));
     return events;
   }

@@ -8,7 +8,6 @@ import io.cairn.admin.answer.Churn;
 import io.cairn.coordinator.alarm.Ages;
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.Batch;
-import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.replication.Lateness;
@@ -28,7 +27,7 @@ class ChurnTest {
   }
 
   private static @Nullable Churn afterLeadersAt(Lateness lateness, long... seconds) {
-    Batch founding = new Batch(0, BEGIN, List.of(new Event.Bootstrap("cluster-1")));
+    Batch founding = new Batch(0, BEGIN, List.of(new MemberEvent.Bootstrap("cluster-1")));
     ClusterState state = StateMachine.apply(ClusterState.empty(), founding).next();
     Ages ages = Ages.first(state);
     long last = 0;

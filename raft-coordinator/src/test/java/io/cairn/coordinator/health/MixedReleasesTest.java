@@ -9,7 +9,8 @@ import io.cairn.admin.answer.MemberHealth;
 import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.admin.SilentGroup;
 import io.cairn.coordinator.checkpoint.event.Batch;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.RequestLog;
@@ -60,7 +61,7 @@ class MixedReleasesTest {
     ReleasedLog log = ReleasedLog.of(release);
     Set<String> stops = new HashSet<>();
     for (Batch entry : log.entries()) {
-      if (entry.events().get(0) instanceof Event.StopJob stop
+      if (entry.events().get(0) instanceof JobEvent.StopJob stop
           && stop.mode() == StopMode.SAVEPOINT) {
         stops.add(stop.requestId());
       }
@@ -143,7 +144,7 @@ class MixedReleasesTest {
   /** Returns a cluster whose replica has the hashes of this state at {@link #INDEX}. */
   private static Cluster clusterWith(ClusterState state) {
     InMemoryReplicatedState replica = new InMemoryReplicatedState();
-    replica.applyAsOther(List.of(new Event.Bootstrap(state.clusterId())));
+    replica.applyAsOther(List.of(new MemberEvent.Bootstrap(state.clusterId())));
     SilentGroup group =
         new SilentGroup(replica) {
           @Override

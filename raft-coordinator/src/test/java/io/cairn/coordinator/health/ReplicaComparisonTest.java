@@ -6,7 +6,7 @@ import io.cairn.admin.Answers;
 import io.cairn.admin.answer.MemberHealth;
 import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.admin.SilentGroup;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.CurrentMembership;
@@ -28,7 +28,7 @@ class ReplicaComparisonTest {
 
   @BeforeEach
   void begin() {
-    replica.applyAsOther(List.of(new Event.Bootstrap("k1")));
+    replica.applyAsOther(List.of(new MemberEvent.Bootstrap("k1")));
     replica.takeLeadership();
     SilentGroup group = new SilentGroup(replica);
     cluster =

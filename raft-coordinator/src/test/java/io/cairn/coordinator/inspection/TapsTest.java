@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
@@ -42,11 +44,11 @@ class TapsTest {
 
   @BeforeEach
   void deploy() {
-    apply(new Event.Bootstrap("cluster-1"));
+    apply(new MemberEvent.Bootstrap("cluster-1"));
     for (AgentId agent : List.of(A1, A2, A3)) {
       apply(new AgentEvent.RegisterAgent(agent, "n", "127.0.0.1", 9, 4, SalvageWait.NONE, "", ""));
     }
-    apply(new Event.SubmitJob("r", Scenario.spec(Scenario.policy(0, 60_000))));
+    apply(new JobEvent.SubmitJob("r", Scenario.spec(Scenario.policy(0, 60_000))));
     start(Attempt.NONE, A1, A2, A3, A3);
   }
 
@@ -59,7 +61,7 @@ class TapsTest {
         Stream.of(agents)
             .map(agent -> new Placement(agent, state().agents().get(agent).incarnation()))
             .toList();
-    apply(new Event.StartAttempt(JOB, previous, CheckpointId.NONE, places));
+    apply(new JobEvent.StartAttempt(JOB, previous, CheckpointId.NONE, places));
   }
 
   private ClusterState state() {
@@ -137,7 +139,7 @@ class TapsTest {
   void aTapFollowsARestartAndSaysSo() {
     open(OptionalInt.empty(), 10);
     apply(
-        new Event.TaskStatusUpdate(
+        new JobEvent.TaskStatusUpdate(
             JOB, new Attempt(1), 0, TaskPhase.FAILED, CheckpointId.NONE, "broken"));
     assertEquals(List.of("the job is RESTARTING; the tap waits for its tasks"), contents());
     start(new Attempt(1), A3, A3, A1, A1);
@@ -160,7 +162,7 @@ class TapsTest {
   void aClusterHasOnlySoManyTaps() {
     for (int i = 0; i <= Taps.MAX_IN_CLUSTER; i++) {
       JobSpec spec = Scenario.spec(Scenario.policy(0, 60_000)).withName("job" + i);
-      apply(new Event.SubmitJob("r" + i, spec));
+      apply(new JobEvent.SubmitJob("r" + i, spec));
       TapRequest request = new TapRequest(new JobId(i + 2), "in", OptionalInt.empty(), 1, 1_000, 1);
       assertEquals(i < Taps.MAX_IN_CLUSTER, taps.open("t" + i, request, state()));
     }

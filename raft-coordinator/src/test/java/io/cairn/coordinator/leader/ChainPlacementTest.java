@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
@@ -25,7 +27,7 @@ final class ChainPlacementTest {
   private static Scenario submitted(int level, int agents, int parallelism) {
     Scenario s = Scenario.withAgents(agents);
     s.apply(new MemberEvent.FormatRaised(level));
-    s.apply(new Event.SubmitJob("r1", Samples.apart("job", parallelism)));
+    s.apply(new JobEvent.SubmitJob("r1", Samples.apart("job", parallelism)));
     return s;
   }
 
@@ -97,7 +99,7 @@ final class ChainPlacementTest {
   void aDrainedAgentIsLeftWhenTheChainsFitElsewhere() {
     Scenario s = running(7, 2, 4);
     s.apply(new AgentEvent.AgentDraining("d", s.place("a1").agent(), true, "ada", 0));
-    Event move = new Event.CheckpointRequest(Scenario.JOB, CheckpointKind.RELOCATION, "");
+    Event move = new CheckpointEvent.CheckpointRequest(Scenario.JOB, CheckpointKind.RELOCATION, "");
     assertFalse(s.proposals().contains(move));
     s.apply(new MemberEvent.FormatRaised(8));
     assertEquals(List.of(move), s.proposals());

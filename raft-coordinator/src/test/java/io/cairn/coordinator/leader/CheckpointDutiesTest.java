@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** When periodic checkpoints are asked for, under settings that change. */
 final class CheckpointDutiesTest {
   private static final Event REQUEST =
-      new Event.CheckpointRequest(Scenario.JOB, CheckpointKind.PERIODIC, "");
+      new CheckpointEvent.CheckpointRequest(Scenario.JOB, CheckpointKind.PERIODIC, "");
 
   private static JobSettings policy(int maxConcurrent, long jitterMillis) {
     return new JobSettings(1_000, 5_000, 0, 1, 3, 1_000)
@@ -65,7 +66,7 @@ final class CheckpointDutiesTest {
     s.ack(1, 0, 2);
     s.change(Setting.TIMEOUT_MILLIS, 400);
     s.sinceBatch = 400;
-    Event.AbortCheckpoint abort = (Event.AbortCheckpoint) s.proposals().get(0);
+    CheckpointEvent.AbortCheckpoint abort = (CheckpointEvent.AbortCheckpoint) s.proposals().get(0);
     assertEquals(1, abort.task(), "the first task whose ack is missing");
     s.elapse(400);
     s.apply(abort);

@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.AgentId;
@@ -22,8 +23,8 @@ class DrainDutiesTest {
 
   private static List<CheckpointKind> requested(Scenario scenario) {
     return scenario.proposals().stream()
-        .filter(Event.CheckpointRequest.class::isInstance)
-        .map(event -> ((Event.CheckpointRequest) event).kind())
+        .filter(CheckpointEvent.CheckpointRequest.class::isInstance)
+        .map(event -> ((CheckpointEvent.CheckpointRequest) event).kind())
         .toList();
   }
 
@@ -36,10 +37,10 @@ class DrainDutiesTest {
     scenario.ack(1, 0, 1, 2, 3);
     scenario.complete(1);
     assertEquals(JobStatus.RESTARTING, scenario.job().status());
-    Event.StartAttempt start =
+    JobEvent.StartAttempt start =
         scenario.proposals().stream()
-            .filter(Event.StartAttempt.class::isInstance)
-            .map(Event.StartAttempt.class::cast)
+            .filter(JobEvent.StartAttempt.class::isInstance)
+            .map(JobEvent.StartAttempt.class::cast)
             .findFirst()
             .orElseThrow();
     start.placement().forEach(place -> assertEquals(scenario.place("a2"), place));
@@ -75,7 +76,7 @@ class DrainDutiesTest {
     Scenario scenario = draining();
     scenario.request(CheckpointKind.RELOCATION);
     scenario.apply(
-        new Event.AbortCheckpoint(
+        new CheckpointEvent.AbortCheckpoint(
             Scenario.JOB,
             new io.cairn.coordinator.checkpoint.value.CheckpointId(1),
             io.cairn.coordinator.checkpoint.state.AbortReason.PERSON,

@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.member.Symptom;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -74,7 +75,7 @@ class HealthDutiesTest {
       s.nowMillis += 1_000;
       s.elapse(1_000);
       s.proposals().stream()
-          .filter(event -> !(event instanceof Event.CheckpointRequest))
+          .filter(event -> !(event instanceof CheckpointEvent.CheckpointRequest))
           .forEach(s::apply);
       if (s.job().status() == JobStatus.DEPLOYING) {
         s.run();
@@ -225,7 +226,7 @@ class HealthDutiesTest {
     s.request(CheckpointKind.PERIODIC);
     s.ack(2, IntStream.range(0, 4).filter(task -> task != missing).toArray());
     s.apply(
-        new Event.TaskStatusUpdate(
+        new JobEvent.TaskStatusUpdate(
             JOB, s.job().attemptNumber(), missing, phase, new CheckpointId(2), ""));
   }
 
@@ -263,7 +264,7 @@ class HealthDutiesTest {
       int task = s.placement().indexOf("a2");
       assertTrue(task >= 0);
       s.apply(
-          new Event.TaskStatusUpdate(
+          new JobEvent.TaskStatusUpdate(
                   JOB, s.job().attemptNumber(), task, TaskPhase.FAILED, CheckpointId.NONE, "")
               .withTexts("no such file", "java.io.IOException"));
       pass(5);
@@ -301,7 +302,7 @@ class HealthDutiesTest {
     for (String agent : List.of("a2", second, "a2")) {
       s.request(CheckpointKind.PERIODIC);
       s.apply(
-          new Event.TaskStatusUpdate(
+          new JobEvent.TaskStatusUpdate(
               JOB,
               s.job().attemptNumber(),
               s.placement().indexOf(agent),

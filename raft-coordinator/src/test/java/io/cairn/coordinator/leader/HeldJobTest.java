@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
@@ -20,7 +21,7 @@ final class HeldJobTest {
 
   private static void restoreFails(Scenario s) {
     s.apply(
-        new Event.TaskStatusUpdate(
+        new JobEvent.TaskStatusUpdate(
             Scenario.JOB,
             s.job().attemptNumber(),
             1,
@@ -56,7 +57,7 @@ final class HeldJobTest {
     s.register("a2", 4);
     assertEquals(List.of(), s.proposals(), "an agent without a copy is no help");
     s.keeps("a2", 1, copies);
-    Event again = new Event.RestartJob("copy-job-1-2", Scenario.JOB, "cairn");
+    Event again = new JobEvent.RestartJob("copy-job-1-2", Scenario.JOB, "cairn");
     assertEquals(List.of(again), s.proposals());
     s.apply(again);
     s.elapse(60_000);

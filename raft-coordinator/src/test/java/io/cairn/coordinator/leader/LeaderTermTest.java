@@ -6,6 +6,7 @@ import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
@@ -70,7 +71,7 @@ final class LeaderTermTest {
   }
 
   private static ClusterState withThreeAgents() {
-    List<Event> events = new ArrayList<>(List.of(new Event.Bootstrap("cluster")));
+    List<Event> events = new ArrayList<>(List.of(new MemberEvent.Bootstrap("cluster")));
     for (int agent = 1; agent <= 3; agent++) {
       AgentId id = new AgentId("a" + agent);
       events.add(

@@ -8,6 +8,7 @@ import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -33,7 +34,7 @@ final class LeaderViewBuilderTest {
                   0,
                   1,
                   List.of(
-                      new Event.Bootstrap("cluster"),
+                      new MemberEvent.Bootstrap("cluster"),
                       new AgentEvent.RegisterAgent(
                           AGENT, "nonce", "host", 1, 4, SalvageWait.NONE, "", ""))))
           .next();

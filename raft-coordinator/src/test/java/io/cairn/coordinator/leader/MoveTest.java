@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -39,7 +41,8 @@ final class MoveTest {
   private void rescale() {
     var operators = new TreeMap<>(Map.of("out", 3));
     assertTrue(
-        s.apply(new Event.RescaleJob("rescale", Scenario.JOB, 0, operators, "ada")).isAccepted());
+        s.apply(new JobEvent.RescaleJob("rescale", Scenario.JOB, 0, operators, "ada"))
+            .isAccepted());
   }
 
   private List<CheckpointKind> requested() {
@@ -156,7 +159,7 @@ final class MoveTest {
   @Test
   void aJobTakesCheckpointsUntilItsRescaleCheckpointBegins() {
     rescale();
-    Event manual = new Event.CheckpointRequest(Scenario.JOB, CheckpointKind.MANUAL, "");
+    Event manual = new CheckpointEvent.CheckpointRequest(Scenario.JOB, CheckpointKind.MANUAL, "");
     assertEquals(2, s.checkpoint(CheckpointKind.PERIODIC));
     s.request(CheckpointKind.RESCALE);
     assertFalse(s.apply(manual).isAccepted());
@@ -166,7 +169,7 @@ final class MoveTest {
   void aRescaleToThePresentParallelismWithdrawsOneThatIsBeingPrepared() {
     rescale();
     assertNotNull(s.published().move());
-    Event back = new Event.RescaleJob("back", Scenario.JOB, 2, new TreeMap<>(), "ada");
+    Event back = new JobEvent.RescaleJob("back", Scenario.JOB, 2, new TreeMap<>(), "ada");
     assertTrue(s.apply(back).isAccepted());
     assertNull(s.job().scale().wish());
     assertEquals(JobCopies.NONE, s.published());
@@ -176,7 +179,7 @@ final class MoveTest {
   void aRescaleCannotBeWithdrawnOnceItsCheckpointHasBegun() {
     rescale();
     s.request(CheckpointKind.RESCALE);
-    Event back = new Event.RescaleJob("back", Scenario.JOB, 2, new TreeMap<>(), "ada");
+    Event back = new JobEvent.RescaleJob("back", Scenario.JOB, 2, new TreeMap<>(), "ada");
     assertFalse(s.apply(back).isAccepted());
   }
 
@@ -198,7 +201,7 @@ final class MoveTest {
   void aRescaleWhoseSlotsHaveGoneIsCancelledInsteadOfStoppingTheJob() {
     var operators = new TreeMap<>(Map.of("out", 10));
     assertTrue(
-        s.apply(new Event.RescaleJob("wide", Scenario.JOB, 0, operators, "ada")).isAccepted());
+        s.apply(new JobEvent.RescaleJob("wide", Scenario.JOB, 0, operators, "ada")).isAccepted());
     s.lose("a3");
     s.elapse(Move.STALLED_MILLIS);
     assertEquals(List.of(CheckpointKind.PERIODIC), requested());

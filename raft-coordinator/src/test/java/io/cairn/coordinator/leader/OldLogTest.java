@@ -10,7 +10,9 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent;
 import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
@@ -69,7 +71,7 @@ class OldLogTest {
 
   @BeforeEach
   void runAJob() throws IOException {
-    happens(new Event.Bootstrap("cluster-x"));
+    happens(new MemberEvent.Bootstrap("cluster-x"));
     happens(new MemberEvent.FormatRaised(RuleLevel.OLD_LOGS));
     happens(Samples.register("a1", "n1", 40));
     new BlobOwnership(store).check("cluster-x");
@@ -90,7 +92,7 @@ class OldLogTest {
   }
 
   private void submit(long job, JobSpec spec) {
-    happens(new Event.SubmitJob("submit-" + job, spec));
+    happens(new JobEvent.SubmitJob("submit-" + job, spec));
     happens(Samples.start(job, 0, 0, spec.graph().taskCount(), Scenario.PLACE));
     for (int task = 0; task < spec.graph().taskCount(); task++) {
       happens(Samples.status(job, 1, task, TaskPhase.RUNNING, 0));
@@ -115,7 +117,7 @@ class OldLogTest {
     MetadataStamp stamp = MetadataCodec.stampOf(file);
     MetadataFiles files = new MetadataFiles(store);
     files.writePending(StorePaths.checkpoint(job, open), file);
-    happens(new Event.MetadataDurable(job, open.id(), stamp.length(), stamp.crc32c()));
+    happens(new CheckpointEvent.MetadataDurable(job, open.id(), stamp.length(), stamp.crc32c()));
     if (published) {
       files.publish(StorePaths.checkpoint(job, open), stamp, () -> file);
     }
@@ -185,7 +187,7 @@ class OldLogTest {
         store.read("jobs/1/checkpoints/3/_metadata.pending"),
         MetadataCodec.encode(log.state(), JOB, job(1).newestCompleted()));
     assertTrue(
-        ask(new Event.RestartJob("restart", JOB, "ada"))
+        ask(new JobEvent.RestartJob("restart", JOB, "ada"))
             .reason()
             .contains("cairn cluster continue"));
     assertEquals(files, store.paths());
@@ -202,7 +204,7 @@ class OldLogTest {
     backUp();
     happens(Samples.savepoint(1, "nightly", "save"));
     complete(1, true);
-    happens(new Event.StopJob("cancel", JOB, StopMode.CANCEL));
+    happens(new JobEvent.StopJob("cancel", JOB, StopMode.CANCEL));
     JobSpec next = Samples.withJar(Samples.pipeline("orders", 2), 'b');
     submit(2, next);
     checkpoint(2, true);
@@ -259,7 +261,7 @@ class OldLogTest {
     log.advance(Duration.ofMinutes(1));
     Await.until("the leader has tried again", () -> refusals.get() >= 3);
 
-    Event submit = new Event.SubmitJob("early", Samples.pipeline("other", 1));
+    Event submit = new JobEvent.SubmitJob("early", Samples.pipeline("other", 1));
     assertTrue(replica.propose(term, List.of(submit)).isCompletedExceptionally());
     assertEquals(1, job(1).counters().lastCheckpoint().value());
     unreachable = false;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** The interval that a job with a goal gets. */
 final class PaceTest {
   private static final Event REQUEST =
-      new Event.CheckpointRequest(Scenario.JOB, CheckpointKind.PERIODIC, "");
+      new CheckpointEvent.CheckpointRequest(Scenario.JOB, CheckpointKind.PERIODIC, "");
 
   private long last;
 
@@ -43,7 +44,7 @@ final class PaceTest {
     CheckpointId id = new CheckpointId(++last);
     for (int task = 0; task < 4; task++) {
       s.apply(
-          new Event.CheckpointComplete(
+          new CheckpointEvent.CheckpointComplete(
               Scenario.JOB,
               s.job().attemptNumber(),
               task,
@@ -125,7 +126,7 @@ final class PaceTest {
     s.elapse(29_000);
     s.request(CheckpointKind.PERIODIC);
     s.apply(
-        new Event.AbortCheckpoint(
+        new CheckpointEvent.AbortCheckpoint(
             Scenario.JOB, new CheckpointId(2), AbortReason.PERSON, "", -1, "abort", "ada", false));
     s.sinceBatch = 999;
     assertEquals(List.of(), s.proposals());

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -28,7 +28,7 @@ class PoolsTest {
   private JobState submit(String name, String pool) {
     JobSpec spec = Scenario.spec(Scenario.policy(0, 5_000)).withName(name).withPool(pool);
     scenario.apply(
-        new Event.SubmitJob(name, spec.withGraph(spec.graph().withParallelism(List.of(1, 1)))));
+        new JobEvent.SubmitJob(name, spec.withGraph(spec.graph().withParallelism(List.of(1, 1)))));
     scenario.start();
     return scenario.state.jobNamed(name);
   }
@@ -39,7 +39,7 @@ class PoolsTest {
 
   private Outcome move(String pool, Map<String, Integer> slots) {
     return scenario.apply(
-        new Event.MoveJob(pool + slots, Scenario.JOB, pool, new TreeMap<>(slots), "ada"));
+        new JobEvent.MoveJob(pool + slots, Scenario.JOB, pool, new TreeMap<>(slots), "ada"));
   }
 
   private void relocate() {

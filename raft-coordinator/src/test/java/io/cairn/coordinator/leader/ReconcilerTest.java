@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -34,7 +36,7 @@ final class ReconcilerTest {
     s.submit(Scenario.policy(0, 1_000));
     assertEquals(
         List.of(
-            new Event.StartAttempt(
+            new JobEvent.StartAttempt(
                 Scenario.JOB,
                 Attempt.NONE,
                 CheckpointId.NONE,
@@ -89,7 +91,8 @@ final class ReconcilerTest {
   @Test
   void aCheckpointIsRequestedWhenTheIntervalIsOver() {
     Scenario s = Scenario.running();
-    Event request = new Event.CheckpointRequest(Scenario.JOB, CheckpointKind.PERIODIC, "");
+    Event request =
+        new CheckpointEvent.CheckpointRequest(Scenario.JOB, CheckpointKind.PERIODIC, "");
     assertEquals(List.of(request), s.proposals());
     s.request(CheckpointKind.PERIODIC);
     assertEquals(List.of(), s.proposals());
@@ -106,7 +109,7 @@ final class ReconcilerTest {
     Scenario s = Scenario.running();
     s.phase(TaskPhase.END_OF_INPUT, 0, 1);
     assertEquals(
-        List.of(new Event.CheckpointRequest(Scenario.JOB, CheckpointKind.FINAL, "")),
+        List.of(new CheckpointEvent.CheckpointRequest(Scenario.JOB, CheckpointKind.FINAL, "")),
         s.proposals());
     s.request(CheckpointKind.FINAL);
     s.ack(1, 0, 1, 2, 3);
@@ -120,7 +123,7 @@ final class ReconcilerTest {
     s.phase(TaskPhase.END_OF_INPUT, 0, 1);
     s.request(CheckpointKind.FINAL);
     s.elapse(5_000);
-    s.apply(new Event.AbortCheckpoint(Scenario.JOB, ONE, AbortReason.TIMEOUT, ""));
+    s.apply(new CheckpointEvent.AbortCheckpoint(Scenario.JOB, ONE, AbortReason.TIMEOUT, ""));
     assertEquals(List.of(), s.proposals());
     s.sinceBatch = CheckpointDuties.MIN_RETRY_MILLIS;
     assertEquals(1, s.proposals().size());
@@ -134,7 +137,7 @@ final class ReconcilerTest {
     s.sinceBatch = 4_999;
     assertEquals(List.of(), s.proposals());
     s.sinceBatch = 5_000;
-    Event.AbortCheckpoint abort = (Event.AbortCheckpoint) s.proposals().get(0);
+    CheckpointEvent.AbortCheckpoint abort = (CheckpointEvent.AbortCheckpoint) s.proposals().get(0);
     assertEquals(AbortReason.TIMEOUT, abort.reason());
     assertEquals("1 of 4 tasks have acknowledged", abort.detail());
     assertFalse(abort.storeOutage());
@@ -148,7 +151,7 @@ final class ReconcilerTest {
     live.watchStore(() -> new ReplicaInfo.Trouble(4_000, "no route"));
     s.troubles = live;
     s.sinceBatch = 5_000;
-    Event.AbortCheckpoint abort = (Event.AbortCheckpoint) s.proposals().get(0);
+    CheckpointEvent.AbortCheckpoint abort = (CheckpointEvent.AbortCheckpoint) s.proposals().get(0);
     assertTrue(abort.detail().endsWith("cannot use the blob store: no route"), abort.detail());
     assertTrue(abort.storeOutage());
   }
@@ -160,7 +163,7 @@ final class ReconcilerTest {
     s.ack(1, 0);
     s.troubles = (job, checkpoint, task) -> task == 0 ? "over" : task == 2 ? "disk full" : "";
     s.sinceBatch = 5_000;
-    Event.AbortCheckpoint abort = (Event.AbortCheckpoint) s.proposals().get(0);
+    CheckpointEvent.AbortCheckpoint abort = (CheckpointEvent.AbortCheckpoint) s.proposals().get(0);
     String name = s.job().spec().graph().taskName(2);
     assertEquals(
         "1 of 4 tasks have acknowledged; " + name + " cannot upload its snapshot: disk full",
@@ -180,7 +183,7 @@ final class ReconcilerTest {
     s.memory = s.memory.failed(key, 0, "no space");
     assertEquals(List.of(), s.plan().actions());
     s.sinceBatch = 5_000;
-    Event.AbortCheckpoint abort = (Event.AbortCheckpoint) s.proposals().get(0);
+    CheckpointEvent.AbortCheckpoint abort = (CheckpointEvent.AbortCheckpoint) s.proposals().get(0);
     assertEquals(AbortReason.METADATA_FAILED, abort.reason());
     assertEquals("no space", abort.detail());
     assertTrue(abort.storeOutage());
@@ -198,7 +201,7 @@ final class ReconcilerTest {
     s.sinceBatch = 999;
     assertEquals(List.of(), s.proposals());
     s.sinceBatch = 1_000;
-    Event.StartAttempt start = (Event.StartAttempt) s.proposals().get(0);
+    JobEvent.StartAttempt start = (JobEvent.StartAttempt) s.proposals().get(0);
     assertEquals(new Attempt(1), start.expectedAttempt());
     assertEquals(ONE, start.expectedCompleted());
   }
@@ -221,7 +224,7 @@ final class ReconcilerTest {
     s.request(CheckpointKind.PERIODIC);
     s.ack(1, 0, 1, 2);
     s.elapse(5_000);
-    s.apply(new Event.AbortCheckpoint(Scenario.JOB, ONE, AbortReason.TIMEOUT, ""));
+    s.apply(new CheckpointEvent.AbortCheckpoint(Scenario.JOB, ONE, AbortReason.TIMEOUT, ""));
     s.request(CheckpointKind.PERIODIC);
     Action.Delete delete = (Action.Delete) s.plan().actions().get(0);
     assertEquals(List.of(ONE), delete.checkpoints());
@@ -229,7 +232,7 @@ final class ReconcilerTest {
     s.memory = s.memory.begun(ActionKey.of(Kind.WRITE_PENDING, Scenario.JOB, ONE));
     assertEquals(List.of(), s.plan().actions(), "the metadata must not outlive its segments");
     s.memory = LeaderMemory.EMPTY;
-    s.apply(new Event.FilesDeleted(Scenario.JOB, delete.segments(), List.of(ONE)));
+    s.apply(new CheckpointEvent.FilesDeleted(Scenario.JOB, delete.segments(), List.of(ONE)));
     assertEquals(List.of(), s.plan().actions());
   }
 
@@ -262,7 +265,7 @@ final class ReconcilerTest {
             s.place("a1").agent(), s.place("a1").incarnation(), SalvageWait.NONE, false));
     s.register("a3", 4);
     s.sinceBatch = 1_000;
-    Event.StartAttempt start = (Event.StartAttempt) s.proposals().get(0);
+    JobEvent.StartAttempt start = (JobEvent.StartAttempt) s.proposals().get(0);
     assertEquals(
         List.of(s.place("a3"), s.place("a2"), s.place("a3"), s.place("a2")), start.placement());
   }
@@ -275,7 +278,7 @@ final class ReconcilerTest {
         new AgentEvent.RegisterAgent(
             s.place("a1").agent(), "again", "a1.example", 1000, 4, SalvageWait.NONE, "", ""));
     s.sinceBatch = 1_000;
-    Event.StartAttempt start = (Event.StartAttempt) s.proposals().get(0);
+    JobEvent.StartAttempt start = (JobEvent.StartAttempt) s.proposals().get(0);
     assertEquals(
         before.stream().map(Placement::agent).toList(),
         start.placement().stream().map(Placement::agent).toList());
@@ -287,7 +290,7 @@ final class ReconcilerTest {
     Scenario s = Scenario.withAgents(2);
     s.stuck("a1", 3);
     s.submit(Scenario.policy(1_000, 5_000));
-    Event.StartAttempt start = (Event.StartAttempt) s.proposals().get(0);
+    JobEvent.StartAttempt start = (JobEvent.StartAttempt) s.proposals().get(0);
     assertEquals(1, start.placement().stream().filter(s.place("a1")::equals).count());
     s.stuck("a2", 2);
     assertEquals(List.of(), s.proposals(), "three slots are left, four are needed");
@@ -301,10 +304,10 @@ final class ReconcilerTest {
             s.place("a1").agent(), "again", "a1.example", 1000, 4, SalvageWait.NONE, "", ""));
     s.sinceBatch = 1_000;
     s.diskFull("a1");
-    Event.StartAttempt start = (Event.StartAttempt) s.proposals().get(0);
+    JobEvent.StartAttempt start = (JobEvent.StartAttempt) s.proposals().get(0);
     assertEquals(Collections.nCopies(4, s.place("a2")), start.placement());
     s.stuck("a2", 1);
-    start = (Event.StartAttempt) s.proposals().get(0);
+    start = (JobEvent.StartAttempt) s.proposals().get(0);
     assertTrue(start.placement().contains(s.place("a1")), "a2 has three slots left");
   }
 
@@ -313,7 +316,7 @@ final class ReconcilerTest {
     Scenario s = Scenario.withAgents(3);
     s.cut("a1", "a3");
     s.submit(Scenario.policy(1_000, 5_000));
-    Event.StartAttempt start = (Event.StartAttempt) s.proposals().get(0);
+    JobEvent.StartAttempt start = (JobEvent.StartAttempt) s.proposals().get(0);
     assertEquals(
         Set.of(s.place("a1"), s.place("a2")),
         Set.copyOf(start.placement()),
@@ -321,7 +324,7 @@ final class ReconcilerTest {
     s.stuck("a1", 3);
     s.stuck("a2", 3);
     s.stuck("a3", 2);
-    start = (Event.StartAttempt) s.proposals().get(0);
+    start = (JobEvent.StartAttempt) s.proposals().get(0);
     assertEquals(3, Set.copyOf(start.placement()).size(), "four slots are left in all");
   }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
@@ -21,7 +21,7 @@ final class RegionPlacementTest {
   private static Scenario running() {
     Scenario s = Scenario.withAgents(2);
     s.apply(new MemberEvent.FormatRaised(5));
-    s.apply(new Event.SubmitJob("r1", Samples.apart("job", 2)));
+    s.apply(new JobEvent.SubmitJob("r1", Samples.apart("job", 2)));
     s.start();
     s.phase(TaskPhase.RUNNING, 0, 1, 2, 3);
     return s;
@@ -52,7 +52,7 @@ final class RegionPlacementTest {
     Placement drained = placed(s).get(1);
     s.apply(new AgentEvent.AgentDraining("d", drained.agent(), true, "ada", 0));
     s.apply(
-        new Event.TaskStatusUpdate(
+        new JobEvent.TaskStatusUpdate(
             Scenario.JOB, s.job().attemptNumber(), 0, TaskPhase.FAILED, CheckpointId.NONE, "why"));
     s.elapse(60_000);
     s.start();

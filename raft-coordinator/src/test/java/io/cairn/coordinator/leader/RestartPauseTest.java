@@ -3,7 +3,7 @@ package io.cairn.coordinator.leader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
@@ -21,7 +21,8 @@ final class RestartPauseTest {
       s.elapse(pause - 1);
       assertEquals(List.of(), s.proposals(), "an attempt before " + pause + " ms");
       s.elapse(1);
-      assertInstanceOf(Event.StartAttempt.class, s.proposals().get(0), pause + " ms have passed");
+      assertInstanceOf(
+          JobEvent.StartAttempt.class, s.proposals().get(0), pause + " ms have passed");
       s.start();
     }
   }
@@ -36,7 +37,7 @@ final class RestartPauseTest {
       s.elapse(199);
       assertEquals(List.of(), s.proposals(), "an attempt before 200 ms");
       s.elapse(1);
-      assertInstanceOf(Event.StartAttempt.class, s.proposals().get(0), "failure " + failure);
+      assertInstanceOf(JobEvent.StartAttempt.class, s.proposals().get(0), "failure " + failure);
       s.start();
     }
   }

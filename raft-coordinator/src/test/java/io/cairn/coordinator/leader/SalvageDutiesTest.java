@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.SeveralJobs;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -29,7 +30,7 @@ class SalvageDutiesTest {
 
   private static List<Event> aborts(SeveralJobs cluster) {
     return ShortageDutiesTest.proposals(cluster).stream()
-        .filter(Event.AbortCheckpoint.class::isInstance)
+        .filter(CheckpointEvent.AbortCheckpoint.class::isInstance)
         .toList();
   }
 
@@ -76,6 +77,7 @@ class SalvageDutiesTest {
         new AgentEvent.AgentLost(lost.agent(), lost.incarnation(), SalvageWait.OFFERED, false));
 
     assertEquals(
-        !large, leader.proposals().stream().anyMatch(Event.AbortCheckpoint.class::isInstance));
+        !large,
+        leader.proposals().stream().anyMatch(CheckpointEvent.AbortCheckpoint.class::isInstance));
   }
 }

@@ -3,7 +3,9 @@ package io.cairn.coordinator.leader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
@@ -15,14 +17,14 @@ import org.junit.jupiter.api.Test;
 /** What the leader does about savepoints. */
 final class SavepointDutiesTest {
   private static final Event PERIODIC =
-      new Event.CheckpointRequest(Scenario.JOB, CheckpointKind.PERIODIC, "");
+      new CheckpointEvent.CheckpointRequest(Scenario.JOB, CheckpointKind.PERIODIC, "");
   private static final Event LAST =
-      new Event.CheckpointRequest(Scenario.JOB, CheckpointKind.FINAL_SAVEPOINT, "");
+      new CheckpointEvent.CheckpointRequest(Scenario.JOB, CheckpointKind.FINAL_SAVEPOINT, "");
 
   private static Scenario saving() {
     Scenario s = Scenario.running();
     s.apply(
-        new Event.CheckpointRequest(
+        new CheckpointEvent.CheckpointRequest(
             Scenario.JOB, CheckpointKind.SAVEPOINT, "r", false, "nightly", "ada"));
     return s;
   }
@@ -40,14 +42,14 @@ final class SavepointDutiesTest {
     s.phase(TaskPhase.FAILED, 0);
     s.sinceBatch = 60_000;
     assertTrue(
-        s.proposals().stream().anyMatch(Event.StartAttempt.class::isInstance),
+        s.proposals().stream().anyMatch(JobEvent.StartAttempt.class::isInstance),
         s.proposals().toString());
   }
 
   @Test
   void theLastSavepointWaitsUntilNothingElseIsInProgress() {
     Scenario s = saving();
-    s.apply(new Event.StopJob("x", Scenario.JOB, StopMode.SAVEPOINT, "last", "ada"));
+    s.apply(new JobEvent.StopJob("x", Scenario.JOB, StopMode.SAVEPOINT, "last", "ada"));
     assertEquals(List.of(), s.proposals());
     s.ack(1, 0, 1, 2, 3);
     s.complete(1);
@@ -65,7 +67,7 @@ final class SavepointDutiesTest {
     assertEquals(
         "jobs/1/savepoints/nightly-1",
         StorePaths.checkpoint(Scenario.JOB, s.job().completed().get(0)));
-    s.apply(new Event.SavepointDeleted("d", Scenario.JOB, "nightly", "bob"));
+    s.apply(new CheckpointEvent.SavepointDeleted("d", Scenario.JOB, "nightly", "bob"));
     assertTrue(
         s.plan().actions().stream()
             .anyMatch(

@@ -4,7 +4,9 @@ import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.Step;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
@@ -94,7 +96,7 @@ public final class Scenario {
 
   static Scenario withAgents(int count) {
     Scenario scenario = new Scenario();
-    scenario.apply(new Event.Bootstrap("cluster-1"));
+    scenario.apply(new MemberEvent.Bootstrap("cluster-1"));
     for (int i = 1; i <= count; i++) {
       scenario.register("a" + i, 4);
     }
@@ -139,18 +141,18 @@ public final class Scenario {
 
   void change(Setting setting, long value) {
     apply(
-        new Event.SettingsChanged(
+        new JobEvent.SettingsChanged(
             setting + "=" + value, JOB, "ada", 0, new TreeMap<>(Map.of(setting, value))));
   }
 
   void submit(JobSettings policy) {
-    apply(new Event.SubmitJob("r1", spec(policy)));
+    apply(new JobEvent.SubmitJob("r1", spec(policy)));
   }
 
   void start() {
     for (Action action : plan().actions()) {
       if (action instanceof Action.Propose propose
-          && propose.event() instanceof Event.StartAttempt) {
+          && propose.event() instanceof JobEvent.StartAttempt) {
         apply(propose.event());
       }
     }
@@ -183,8 +185,8 @@ public final class Scenario {
   /** Returns the kinds of the checkpoints that the leader requests now. */
   List<CheckpointKind> requested() {
     return proposals().stream()
-        .filter(Event.CheckpointRequest.class::isInstance)
-        .map(event -> ((Event.CheckpointRequest) event).kind())
+        .filter(CheckpointEvent.CheckpointRequest.class::isInstance)
+        .map(event -> ((CheckpointEvent.CheckpointRequest) event).kind())
         .toList();
   }
 
@@ -316,20 +318,20 @@ public final class Scenario {
   void phase(TaskPhase phase, int... tasks) {
     for (int task : tasks) {
       apply(
-          new Event.TaskStatusUpdate(
+          new JobEvent.TaskStatusUpdate(
               JOB, job().attemptNumber(), task, phase, CheckpointId.NONE, ""));
     }
   }
 
   public void request(CheckpointKind kind) {
-    apply(new Event.CheckpointRequest(JOB, kind, ""));
+    apply(new CheckpointEvent.CheckpointRequest(JOB, kind, ""));
   }
 
   public void ack(long checkpoint, int... tasks) {
     for (int task : tasks) {
       Attempt attempt = job().attemptNumber();
       apply(
-          new Event.CheckpointComplete(
+          new CheckpointEvent.CheckpointComplete(
               JOB,
               attempt,
               task,
@@ -361,7 +363,7 @@ public final class Scenario {
   }
 
   public void complete(long checkpoint) {
-    apply(new Event.MetadataDurable(JOB, new CheckpointId(checkpoint), 100, 1));
+    apply(new CheckpointEvent.MetadataDurable(JOB, new CheckpointId(checkpoint), 100, 1));
   }
 
   public void elapse(long millis) {

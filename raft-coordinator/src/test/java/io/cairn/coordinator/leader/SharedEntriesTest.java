@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.replication.InMemoryReplicatedState;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 final class SharedEntriesTest {
-  private static final Event BOOTSTRAP = new Event.Bootstrap("cluster-1");
+  private static final Event BOOTSTRAP = new MemberEvent.Bootstrap("cluster-1");
 
   private final InMemoryReplicatedState replicated = new InMemoryReplicatedState();
   private final SharedEntries entries = new SharedEntries(replicated, replicated.takeLeadership());

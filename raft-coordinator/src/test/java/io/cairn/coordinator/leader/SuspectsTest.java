@@ -5,10 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.AgentKilled;
-import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
-import io.cairn.coordinator.checkpoint.event.JobHeld;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
@@ -82,7 +80,7 @@ final class SuspectsTest {
                 .with(Setting.RESTART_DOUBLINGS, 0));
     for (int job = 1; job <= jobs; job++) {
       scenario.apply(
-          new Event.SubmitJob(
+          new JobEvent.SubmitJob(
               "r" + job,
               new JobSpec(
                   "job" + job,
@@ -114,9 +112,9 @@ final class SuspectsTest {
       scenario.proposals().stream()
           .filter(
               event ->
-                  event instanceof Event.StartAttempt
-                      || event instanceof JobHeld
-                      || event instanceof AgentKilled
+                  event instanceof JobEvent.StartAttempt
+                      || event instanceof JobEvent.JobHeld
+                      || event instanceof AgentEvent.AgentKilled
                       || event instanceof HealthEvent.TasksEvicted)
           .forEach(scenario::apply);
     }
@@ -209,7 +207,7 @@ final class SuspectsTest {
     assertOnlyHeld(Scenario.JOB, "at first");
     assertTrue(
         scenario.job().reason().startsWith("3 agents ran out of memory"), scenario.job().reason());
-    scenario.apply(new Event.RestartJob("again", Scenario.JOB, "ada"));
+    scenario.apply(new JobEvent.RestartJob("again", Scenario.JOB, "ada"));
     assertOnlyHeld(Scenario.JOB, "after its restart");
     assertEquals(2 * Suspects.KILLS, lost);
   }
@@ -311,7 +309,7 @@ final class SuspectsTest {
       exits.forEach(exit -> lose(exit.process()));
       seconds(20);
       scenario.apply(
-          new Event.SettingsChanged(
+          new JobEvent.SettingsChanged(
               "interval",
               Scenario.JOB,
               "ada",

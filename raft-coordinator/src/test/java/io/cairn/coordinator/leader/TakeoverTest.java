@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -33,7 +33,7 @@ final class TakeoverTest {
   }
 
   private static boolean starts(Scenario s) {
-    return s.proposals().stream().anyMatch(Event.StartAttempt.class::isInstance);
+    return s.proposals().stream().anyMatch(JobEvent.StartAttempt.class::isInstance);
   }
 
   @Test
@@ -106,7 +106,7 @@ final class TakeoverTest {
     s.join("a4", 4, "");
     s.join("a5", 4, "");
     s.join("a6", 4, "");
-    s.apply(new Event.RestartJob("again", Scenario.JOB, "ada"));
+    s.apply(new JobEvent.RestartJob("again", Scenario.JOB, "ada"));
     s.start();
     assertEquals(4, Set.copyOf(s.placement()).size());
   }
@@ -158,7 +158,7 @@ final class TakeoverTest {
       s.request(CheckpointKind.PERIODIC);
       s.ack(2, 1, 2, 3);
       s.apply(
-          new Event.TaskStatusUpdate(
+          new JobEvent.TaskStatusUpdate(
               Scenario.JOB, s.job().attemptNumber(), 0, TaskPhase.LOCAL, new CheckpointId(2), ""));
       Placement owner = s.place("a1");
       s.apply(

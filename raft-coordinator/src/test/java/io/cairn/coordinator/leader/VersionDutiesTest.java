@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.Samples;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -50,7 +50,8 @@ class VersionDutiesTest {
     var request =
         new UpgradeRequest(
             to, List.of(dropped), new TreeMap<>(), timeoutMillis, "ada", PROBATION, step);
-    assertTrue(scenario.apply(new Event.UpgradeJob("up", Scenario.JOB, request)).isAccepted());
+    assertTrue(
+        scenario.apply(new VersionEvent.UpgradeJob("up", Scenario.JOB, request)).isAccepted());
   }
 
   /** The new version runs as attempt 2. */
@@ -58,7 +59,7 @@ class VersionDutiesTest {
     request(timeoutMillis);
     CheckpointId cut = new CheckpointId(scenario.checkpoint(CheckpointKind.UPGRADE));
     for (int sink : List.of(SINK, SINK + 1)) {
-      scenario.apply(new Event.SinkCommitted(Scenario.JOB, new Attempt(1), sink, cut));
+      scenario.apply(new CheckpointEvent.SinkCommitted(Scenario.JOB, new Attempt(1), sink, cut));
     }
     scenario.elapse(1);
     scenario.run();
@@ -89,7 +90,8 @@ class VersionDutiesTest {
   private void assertOnProbation() {
     assertEquals(List.of(), scenario.requested());
     Outcome outcome =
-        scenario.apply(new Event.CheckpointRequest(Scenario.JOB, CheckpointKind.PERIODIC, ""));
+        scenario.apply(
+            new CheckpointEvent.CheckpointRequest(Scenario.JOB, CheckpointKind.PERIODIC, ""));
     assertEquals("the new version is on probation", outcome.reason());
   }
 
@@ -238,7 +240,7 @@ class VersionDutiesTest {
   private void timeOut(long checkpoint) {
     scenario.elapse(scenario.job().policy().get(Setting.TIMEOUT_MILLIS));
     scenario.apply(
-        new Event.AbortCheckpoint(
+        new CheckpointEvent.AbortCheckpoint(
             Scenario.JOB, new CheckpointId(checkpoint), AbortReason.TIMEOUT, ""));
   }
 

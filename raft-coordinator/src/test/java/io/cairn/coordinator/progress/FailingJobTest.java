@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.SeveralJobs;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.failure.Failure;
 import io.cairn.coordinator.checkpoint.failure.FailureHistory;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -30,7 +31,7 @@ class FailingJobTest {
   private void fail(String message, int line) {
     String trace = "java.io.IOException: " + message + "\n\tat x.Job.run(Job.java:" + line + ")";
     Event failed =
-        new Event.TaskStatusUpdate(
+        new JobEvent.TaskStatusUpdate(
                 job().id(), job().attemptNumber(), 1, TaskPhase.FAILED, CheckpointId.NONE, "")
             .withTexts("IOException: " + message, trace);
     cluster.then(failed).accepted().then(failed);

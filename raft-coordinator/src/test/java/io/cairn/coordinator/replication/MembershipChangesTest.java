@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.member.MemberChange;
 import io.cairn.coordinator.replication.GroupChangeException.Reason;
 import io.cairn.coordinator.replication.MembershipChanges.Order;
@@ -91,7 +91,7 @@ class MembershipChangesTest {
 
   @BeforeEach
   void lead() {
-    replica.applyAsOther(List.of(new Event.Bootstrap("cluster-1")));
+    replica.applyAsOther(List.of(new MemberEvent.Bootstrap("cluster-1")));
     order = new Order(replica.takeLeadership(), "ada");
   }
 

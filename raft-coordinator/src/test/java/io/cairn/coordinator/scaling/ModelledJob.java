@@ -8,6 +8,7 @@ import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.Step;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
@@ -95,11 +96,11 @@ final class ModelledJob {
     var policy = beginsAgain ? Samples.POLICY.with(Setting.INTERVAL_MILLIS, 0) : Samples.POLICY;
     apply(
         0,
-        new Event.Bootstrap("cluster"),
+        new MemberEvent.Bootstrap("cluster"),
         new MemberEvent.FormatRaised(FormatLevel.NEWEST),
         Samples.register("a1", "n1", slots),
-        new Event.SubmitJob("submit", Samples.spec("shop", graph, policy)),
-        new Event.SettingsChanged("range", ID, "ada", 0, new TreeMap<>(settings)));
+        new JobEvent.SubmitJob("submit", Samples.spec("shop", graph, policy)),
+        new JobEvent.SettingsChanged("range", ID, "ada", 0, new TreeMap<>(settings)));
     start();
   }
 
@@ -161,7 +162,7 @@ final class ModelledJob {
       apply(TICK_MILLIS, events.toArray(Event[]::new));
     }
     if (job().scale().wish() != null) {
-      apply(0, new Event.RestartJob("restart-" + requests++, ID, "model"));
+      apply(0, new JobEvent.RestartJob("restart-" + requests++, ID, "model"));
       lag += perSecond * (1 + random.nextInt(15)); // The job stands still for some seconds.
       start();
       steps.add(size());

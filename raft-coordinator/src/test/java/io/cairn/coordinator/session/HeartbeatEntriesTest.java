@@ -7,7 +7,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.cairn.admin.answer.LogLine;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.Pools;
 import io.cairn.coordinator.leader.LiveProgress;
@@ -40,9 +41,9 @@ final class HeartbeatEntriesTest {
   @BeforeEach
   void register() {
     InMemoryReplicatedState replicated = new InMemoryReplicatedState();
-    replicated.applyAsOther(List.of(new Event.Bootstrap("cluster-1")));
+    replicated.applyAsOther(List.of(new MemberEvent.Bootstrap("cluster-1")));
     replicated.applyAsOther(
-        List.of(new Event.SubmitJob("r1", Scenario.spec(Scenario.policy(3_600_000, 60_000)))));
+        List.of(new JobEvent.SubmitJob("r1", Scenario.spec(Scenario.policy(3_600_000, 60_000)))));
     replicated.takeLeadership();
     SessionService service =
         new SessionService(

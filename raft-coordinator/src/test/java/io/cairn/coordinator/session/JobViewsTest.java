@@ -8,6 +8,8 @@ import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -30,9 +32,9 @@ class JobViewsTest {
   private static JobState job(Event... last) {
     Placement place = new Placement(new AgentId("a1"), new Incarnation(1));
     List<Event> events = new ArrayList<>();
-    events.add(new Event.Bootstrap("cluster-1"));
+    events.add(new MemberEvent.Bootstrap("cluster-1"));
     events.add(Samples.register("a1", "nonce", 9));
-    events.add(new Event.SubmitJob("submit", Samples.pipeline("job", 1)));
+    events.add(new JobEvent.SubmitJob("submit", Samples.pipeline("job", 1)));
     events.add(Samples.start(1, 0, 0, 3, place));
     for (int task = 0; task < 3; task++) {
       events.add(Samples.status(1, 1, task, TaskPhase.RUNNING, 0));

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
@@ -55,7 +56,7 @@ final class LeaderFixture implements AutoCloseable {
 
   LeaderFixture(long leaseMillis) throws Exception {
     this.leaseMillis = leaseMillis;
-    replicated.applyAsOther(List.of(new Event.Bootstrap("cluster-1")));
+    replicated.applyAsOther(List.of(new MemberEvent.Bootstrap("cluster-1")));
     var unused =
         clock.scheduleAtFixedRate(
             () -> replicated.advance(Duration.ofMillis(CLOCK_STEP_MILLIS)),
@@ -113,7 +114,7 @@ final class LeaderFixture implements AutoCloseable {
   }
 
   void submit(JobSettings policy) {
-    replicated.applyAsOther(List.of(new Event.SubmitJob("r1", Scenario.spec(policy))));
+    replicated.applyAsOther(List.of(new JobEvent.SubmitJob("r1", Scenario.spec(policy))));
   }
 
   JobState job() {

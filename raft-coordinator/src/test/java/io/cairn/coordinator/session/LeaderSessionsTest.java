@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.member.MemberState;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
@@ -113,7 +113,8 @@ final class LeaderSessionsTest {
     leader.awaitFile(LeaderFixture.metadata(1));
     one.awaitView("1 is completed", view -> view.getCompletedCheckpoint() == 1);
 
-    leader.replicated.applyAsOther(List.of(new Event.StopJob("r2", Scenario.JOB, StopMode.DRAIN)));
+    leader.replicated.applyAsOther(
+        List.of(new JobEvent.StopJob("r2", Scenario.JOB, StopMode.DRAIN)));
     one.awaitView("the job drains", view -> view.getDraining());
     one.phase(TaskPhase.TASK_PHASE_END_OF_INPUT, List.of(0));
     two.phase(TaskPhase.TASK_PHASE_END_OF_INPUT, List.of(1));

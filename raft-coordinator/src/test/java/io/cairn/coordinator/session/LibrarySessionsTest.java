@@ -2,7 +2,7 @@ package io.cairn.coordinator.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -31,7 +31,7 @@ final class LibrarySessionsTest {
       join(leader, owner);
       JobSettings policy = Scenario.policy(100, 60_000).with(Setting.STANDBY_COPIES, 1);
       leader.replicated.applyAsOther(
-          List.of(new Event.SubmitJob("r1", Scenario.spec(policy).withLibraries(LIBRARIES))));
+          List.of(new JobEvent.SubmitJob("r1", Scenario.spec(policy).withLibraries(LIBRARIES))));
       List<Integer> tasks = owner.tasks();
       owner.phase(TaskPhase.TASK_PHASE_RUNNING, tasks);
       leader.awaitJob(JobStatus.RUNNING);

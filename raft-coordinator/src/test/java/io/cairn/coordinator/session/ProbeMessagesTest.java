@@ -28,7 +28,7 @@ class ProbeMessagesTest {
   @Test
   void eachAgentProbesThreeOthersAndIsProbedByThreeWhateverTheSizeOfTheCluster() {
     for (int size : List.of(4, 100, 1_000)) {
-      List<Event> events = new ArrayList<>(List.of(new Event.Bootstrap("c")));
+      List<Event> events = new ArrayList<>(List.of(new MemberEvent.Bootstrap("c")));
       for (int i = 0; i < size; i++) {
         events.add(
             new AgentEvent.RegisterAgent(

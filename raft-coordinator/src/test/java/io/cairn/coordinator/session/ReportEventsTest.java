@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.UnknownFieldSet;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.process.PrivateText;
 import io.cairn.protocol.v1.AgentReport;
@@ -34,8 +34,8 @@ final class ReportEventsTest {
                     .addField(7, UnknownFieldSet.Field.newBuilder().addVarint(3_600_000).build())
                     .build());
     AgentReport report = AgentReport.newBuilder().addStatuses(status).build();
-    Event.TaskStatusUpdate event =
-        (Event.TaskStatusUpdate) ReportEvents.of(report, false, 13).get(0);
+    JobEvent.TaskStatusUpdate event =
+        (JobEvent.TaskStatusUpdate) ReportEvents.of(report, false, 13).get(0);
     boolean ends = phase == TaskPhase.TASK_PHASE_FAILED;
     assertEquals(ends ? SalvageWait.OFFERED : SalvageWait.NONE, event.salvage());
   }
@@ -54,7 +54,8 @@ final class ReportEventsTest {
     TaskStatusUpdate.Builder status =
         TaskStatusUpdate.newBuilder().setJobId(1).setAttempt(1).setPhase(phase).setReason(reason);
     AgentReport report = AgentReport.newBuilder().addStatuses(status).build();
-    return ((Event.TaskStatusUpdate) ReportEvents.of(report, storeIsOut, 13).get(0)).storeOutage();
+    return ((JobEvent.TaskStatusUpdate) ReportEvents.of(report, storeIsOut, 13).get(0))
+        .storeOutage();
   }
 
   @Test
@@ -75,8 +76,8 @@ final class ReportEventsTest {
     assertEquals("", event(status, 12).trace());
   }
 
-  private static Event.TaskStatusUpdate event(TaskStatusUpdate.Builder status, int level) {
+  private static JobEvent.TaskStatusUpdate event(TaskStatusUpdate.Builder status, int level) {
     AgentReport report = AgentReport.newBuilder().addStatuses(status).build();
-    return (Event.TaskStatusUpdate) ReportEvents.of(report, false, level).get(0);
+    return (JobEvent.TaskStatusUpdate) ReportEvents.of(report, false, level).get(0);
   }
 }

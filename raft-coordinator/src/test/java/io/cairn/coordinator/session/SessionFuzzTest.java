@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.Scenario;
 import io.cairn.coordinator.leader.agents.AgentLiveness;
@@ -36,9 +37,9 @@ final class SessionFuzzTest {
   @FuzzTest(maxDuration = "2m")
   void anyMessagesAreAnsweredOrRefused(byte[] bytes) throws IOException {
     InMemoryReplicatedState replicated = new InMemoryReplicatedState();
-    replicated.applyAsOther(List.of(new Event.Bootstrap("cluster-1")));
+    replicated.applyAsOther(List.of(new MemberEvent.Bootstrap("cluster-1")));
     replicated.applyAsOther(
-        List.of(new Event.SubmitJob("r1", Scenario.spec(Scenario.policy(3_600_000, 60_000)))));
+        List.of(new JobEvent.SubmitJob("r1", Scenario.spec(Scenario.policy(3_600_000, 60_000)))));
     replicated.takeLeadership();
     SessionService service = service(replicated, MEMBERS);
     service.listen();

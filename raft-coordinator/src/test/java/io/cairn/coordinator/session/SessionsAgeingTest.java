@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.StopMode;
@@ -58,7 +60,7 @@ final class SessionsAgeingTest {
 
   @BeforeEach
   void lead() {
-    replicated.applyAsOther(List.of(new Event.Bootstrap("cluster-1")));
+    replicated.applyAsOther(List.of(new MemberEvent.Bootstrap("cluster-1")));
     service.listen();
     replicated.takeLeadership();
   }
@@ -68,9 +70,9 @@ final class SessionsAgeingTest {
     Agent agent = new Agent("a1");
     SortedMap<String, Integer> before = entries();
     for (long job = 1; job <= 3; job++) {
-      apply(new Event.SubmitJob("submit-" + job, Samples.sourceOnly("job-" + job)));
+      apply(new JobEvent.SubmitJob("submit-" + job, Samples.sourceOnly("job-" + job)));
       apply(Samples.start(job, 0, 0, 1, new Placement(agent.id, agent.incarnation())));
-      apply(new Event.StopJob("stop-" + job, new JobId(job), StopMode.CANCEL));
+      apply(new JobEvent.StopJob("stop-" + job, new JobId(job), StopMode.CANCEL));
     }
     assertEquals(3, agent.connection.sent.stream().filter(CoordinatorMessage::hasDeploy).count());
     agent.heartbeat();

@@ -12,6 +12,7 @@ import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
@@ -40,10 +41,10 @@ class StoppingAgentsTest {
 
   private void runAJobOnA1(int level) {
     apply(
-        new Event.Bootstrap("cluster"),
+        new MemberEvent.Bootstrap("cluster"),
         new MemberEvent.FormatRaised(level),
         Samples.register("a1", "n1", 1),
-        new Event.SubmitJob("submit", Samples.sourceOnly("job")),
+        new JobEvent.SubmitJob("submit", Samples.sourceOnly("job")),
         Samples.start(1, 0, 0, 1, new Placement(A1, FIRST)),
         Samples.status(1, 1, 0, TaskPhase.RUNNING, 0));
   }

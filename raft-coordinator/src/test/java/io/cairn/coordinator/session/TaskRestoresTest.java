@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
@@ -36,10 +37,10 @@ class TaskRestoresTest {
     Scenario scenario =
         Scenario.running(JOB)
             .completed(1, 1)
-            .then(new Event.StopJob("stop", new JobId(1), StopMode.CANCEL))
+            .then(new JobEvent.StopJob("stop", new JobId(1), StopMode.CANCEL))
             .then(new MemberEvent.FormatRaised(level))
             .then(
-                new Event.SubmitJob(
+                new JobEvent.SubmitJob(
                     "second",
                     JOB,
                     RestoreWish.continuing(level < 6 ? List.of() : List.of("count/sum"))));
@@ -61,7 +62,7 @@ class TaskRestoresTest {
   }
 
   private static Event failed(long attempt) {
-    return new Event.TaskStatusUpdate(
+    return new JobEvent.TaskStatusUpdate(
         new JobId(2),
         new Attempt(attempt),
         1,

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -84,7 +84,7 @@ class UpgradeDeploymentTest {
 
     scenario
         .then(Samples.status(1, 3, 0, TaskPhase.FAILED, 2))
-        .then(new Event.RestartJob("back", new JobId(1), "ada", new CheckpointId(1)));
+        .then(new JobEvent.RestartJob("back", new JobId(1), "ada", new CheckpointId(1)));
     Deploy back = start();
     assertInherits(back);
     assertTrue(back.getTransactionsCommitted());

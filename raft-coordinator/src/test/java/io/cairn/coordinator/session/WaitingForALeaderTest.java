@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.InMemoryReplicatedState;
 import io.cairn.coordinator.replication.Membership;
@@ -32,7 +32,7 @@ final class WaitingForALeaderTest {
 
   @BeforeEach
   void begin() {
-    replicated.applyAsOther(List.of(new Event.Bootstrap("cluster-1")));
+    replicated.applyAsOther(List.of(new MemberEvent.Bootstrap("cluster-1")));
     service.listen();
   }
 

@@ -2,7 +2,7 @@ package io.cairn.coordinator.admin.commands;
 
 import io.cairn.admin.Answers;
 import io.cairn.admin.answer.Problem;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
@@ -38,7 +38,7 @@ public final class BadRecordCommands {
     BadRecordOverride override =
         new BadRecordOverride(wanted.operator(), wanted.action(), limit, body.who());
     return command
-        .propose(new Event.BadRecordsOverridden(body.requestId(), job.id(), override))
+        .propose(new JobEvent.BadRecordsOverridden(body.requestId(), job.id(), override))
         .thenCompose(
             reply ->
                 reply.status() != 200 || job.status() == JobStatus.CANCELLED

@@ -95,7 +95,7 @@ public final class CheckCommands {
                     new TreeMap<>(CheckpointingCommands.settings("policy", wanted.policy())),
                     UpgradeRequest.DEFAULT_TIMEOUT_MILLIS,
                     "check"));
-    Event upgrade = new Event.UpgradeJob(requestId, running.id(), request);
+    Event upgrade = new VersionEvent.UpgradeJob(requestId, running.id(), request);
     // A version for another pool is checked there, as if the job had moved already.
     String pool = wanted.pool().isEmpty() ? running.pool() : wanted.pool();
     return FormatGate.open(replica, upgrade)

@@ -3,9 +3,8 @@ package io.cairn.coordinator.admin.commands;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.cairn.admin.answer.Accepted;
-import io.cairn.coordinator.checkpoint.event.BackupEnded;
-import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -46,7 +45,7 @@ public final class CheckpointingCommands {
     String requestId = command.body().requestId();
     boolean full = command.body().as(Trigger.class).mode() == Mode.FULL;
     return command.propose(
-        new Event.CheckpointRequest(
+        new CheckpointEvent.CheckpointRequest(
             command.job().id(), CheckpointKind.MANUAL, requestId, full, "", ""),
         Accepted.Checkpoint::new);
   }
@@ -58,7 +57,7 @@ public final class CheckpointingCommands {
     CheckpointId id = new CheckpointId(JobLookup.positive("checkpoint", command.call().segment(3)));
     String why = body.as(Abort.class).reason();
     return command.propose(
-        new Event.AbortCheckpoint(
+        new CheckpointEvent.AbortCheckpoint(
             command.job().id(),
             id,
             AbortReason.PERSON,
@@ -91,7 +90,7 @@ public final class CheckpointingCommands {
       Command command, Body body, Map<Setting, Long> to) {
     long now = System.currentTimeMillis();
     return command.propose(
-        new Event.SettingsChanged(
+        new JobEvent.SettingsChanged(
             body.requestId(), command.job().id(), body.who(), now, new TreeMap<>(to)),
         Accepted.Settings::new);
   }
@@ -120,7 +119,7 @@ public final class CheckpointingCommands {
     Body body = command.body();
     String name = body.as(Savepoint.class).name();
     return command.propose(
-        new Event.CheckpointRequest(
+        new CheckpointEvent.CheckpointRequest(
             command.job().id(),
             CheckpointKind.SAVEPOINT,
             body.requestId(),
@@ -136,7 +135,7 @@ public final class CheckpointingCommands {
     JobState job =
         JobLookup.withSavepoint(command.replica().state(), command.call().segment(1), name);
     return command.propose(
-        new Event.SavepointDeleted(body.requestId(), job.id(), name, body.who()),
+        new CheckpointEvent.SavepointDeleted(body.requestId(), job.id(), name, body.who()),
         Accepted.Checkpoint::new);
   }
 
@@ -156,7 +155,7 @@ public final class CheckpointingCommands {
   private static CompletableFuture<Reply> delete(Command command, CheckpointId id) {
     Body body = command.body();
     return command.propose(
-        new CheckpointsDeleted(
+        new CheckpointEvent.CheckpointsDeleted(
             body.requestId(), command.job().id(), id, body.as(Deletion.class).force()),
         Accepted.Deletion::new);
   }
@@ -167,6 +166,6 @@ public final class CheckpointingCommands {
   /** Records the result of a backup that the caller has made of the job. */
   public static CompletableFuture<Reply> backupEnded(Command command) {
     boolean succeeded = command.body().as(Backup.class).succeeded();
-    return command.propose(new BackupEnded(command.job().id(), succeeded));
+    return command.propose(new CheckpointEvent.BackupEnded(command.job().id(), succeeded));
   }
 }

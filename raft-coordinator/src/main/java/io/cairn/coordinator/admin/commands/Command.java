@@ -1,8 +1,9 @@
 package io.cairn.coordinator.admin.commands;
 
 import io.cairn.admin.answer.Accepted;
-import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.TimelineEvent;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
@@ -55,11 +56,11 @@ public record Command(Call call, Body body, Term term, ReplicatedState replica) 
   /** Adds the user for the timeline, if the event itself may lack that. */
   private List<Event> signed(Event event) {
     boolean anonymous =
-        event instanceof Event.SubmitJob
-            || event instanceof Event.RestoreJob
-            || event instanceof Event.StopJob
-            || event instanceof CheckpointsDeleted
-            || event instanceof Event.CheckpointRequest;
+        event instanceof JobEvent.SubmitJob
+            || event instanceof JobEvent.RestoreJob
+            || event instanceof JobEvent.StopJob
+            || event instanceof CheckpointEvent.CheckpointsDeleted
+            || event instanceof CheckpointEvent.CheckpointRequest;
     if (!anonymous || !replica.state().hasLevel(RuleLevel.TIMELINE)) {
       return List.of(event);
     }

@@ -2,6 +2,7 @@ package io.cairn.coordinator.admin.commands;
 
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
@@ -59,7 +60,7 @@ final class FormatGate {
    */
   static RequiredLevel required(Event event) {
     RequiredLevel declared = RequiredLevel.of(event);
-    if (event instanceof Event.SubmitJob submit
+    if (event instanceof JobEvent.SubmitJob submit
         && submit.restore() != null
         && submit.restore().dropsStates()) {
       return declared.max(new RequiredLevel(SinceLevel.DROPPED_STATES, "dropping a single state"));
@@ -73,11 +74,11 @@ final class FormatGate {
    * starts. A job can run without these details. So if the level is not raised in time, they are
    * dropped and the submission is still accepted.
    */
-  static CompletableFuture<Event> fitted(ReplicatedState replica, Event.SubmitJob submit) {
+  static CompletableFuture<Event> fitted(ReplicatedState replica, JobEvent.SubmitJob submit) {
     JobGraph graph = submit.spec().graph();
     if (graph.beginsAgain()) {
       var unmarked =
-          new Event.SubmitJob(
+          new JobEvent.SubmitJob(
               submit.requestId(), submit.spec().withGraph(graph.keepingState()), submit.restore());
       // Both waits for the level run at the same time.
       return open(replica, submit)
@@ -87,7 +88,7 @@ final class FormatGate {
     List<OperatorNode> bare = graph.operators().stream().map(OperatorNode::withoutTraits).toList();
     if (!bare.equals(graph.operators())) {
       JobSpec older = submit.spec().withGraph(new JobGraph(bare, graph.edges(), graph.keyGroups()));
-      Event withoutTraits = new Event.SubmitJob(submit.requestId(), older, submit.restore());
+      Event withoutTraits = new JobEvent.SubmitJob(submit.requestId(), older, submit.restore());
       return fitted(replica, submit, withoutTraits);
     }
     List<Edge> plain =
@@ -100,11 +101,11 @@ final class FormatGate {
     JobSpec older =
         submit.spec().withGraph(new JobGraph(graph.operators(), plain, graph.keyGroups()));
     return fitted(
-        replica, submit, new Event.SubmitJob(submit.requestId(), older, submit.restore()));
+        replica, submit, new JobEvent.SubmitJob(submit.requestId(), older, submit.restore()));
   }
 
   private static CompletableFuture<Event> fitted(
-      ReplicatedState replica, Event.SubmitJob submit, Event withoutDetails) {
+      ReplicatedState replica, JobEvent.SubmitJob submit, Event withoutDetails) {
     // If the job needs a higher level even without those details, the command will wait
     // for that level when it is proposed. Waiting here too would use up the request's time limit.
     if (required(withoutDetails).level() > replica.state().members().format()) {

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.admin.commands;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent;
 import io.cairn.coordinator.checkpoint.rules.Requests;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -88,7 +89,7 @@ public final class JobCommands {
     }
     String who = saves || stop.mode() == StopMode.CONTINUE ? body.who() : "";
     return command.propose(
-        new Event.StopJob(
+        new JobEvent.StopJob(
             body.requestId(), command.job().id(), stop.mode(), stop.savepoint(), who));
   }
 
@@ -104,7 +105,7 @@ public final class JobCommands {
       throw Body.wrong("pool", "is required unless slots are given");
     }
     return command.propose(
-        new Event.MoveJob(
+        new JobEvent.MoveJob(
             body.requestId(),
             job.id(),
             to.pool().isEmpty() ? job.pool() : to.pool(),
@@ -119,8 +120,8 @@ public final class JobCommands {
     Body body = command.body();
     Rescale to = body.as(Rescale.class);
     JobState job = command.job();
-    Event.RescaleJob event =
-        new Event.RescaleJob(
+    JobEvent.RescaleJob event =
+        new JobEvent.RescaleJob(
             body.requestId(), job.id(), to.parallelism(), to.operators(), body.who());
     Optional<Reply> advice =
         RescaleAdvice.of(job.spec().graph(), event)
@@ -154,7 +155,7 @@ public final class JobCommands {
     ClusterState state = command.replica().state();
     JobState job = command.job();
     CheckpointId from = new CheckpointId(how.from());
-    Event restart = new Event.RestartJob(body.requestId(), job.id(), body.who(), from);
+    Event restart = new JobEvent.RestartJob(body.requestId(), job.id(), body.who(), from);
     if (how.older() && how.fresh()) {
       throw Body.wrong("older", "cannot be combined with fresh");
     }

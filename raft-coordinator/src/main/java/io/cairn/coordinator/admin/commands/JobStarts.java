@@ -2,6 +2,7 @@ package io.cairn.coordinator.admin.commands;
 
 import io.cairn.admin.answer.Accepted;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.rules.Continuation;
 import io.cairn.coordinator.checkpoint.rules.NameHistory;
 import io.cairn.coordinator.checkpoint.rules.Requests;
@@ -51,17 +52,17 @@ public final class JobStarts {
    * @param named the settings for which the user has given a value
    */
   record Wanted(String requestId, JobSpec spec, @Nullable RestoreWish wish, Set<Setting> named) {
-    Event.SubmitJob event(ClusterState state) {
+    JobEvent.SubmitJob event(ClusterState state) {
       boolean known = state.hasLevel(RuleLevel.NAME_HISTORY);
-      return new Event.SubmitJob(
+      return new JobEvent.SubmitJob(
           requestId, spec, wish == null || known ? wish : wish.withOlder(false));
     }
 
     /** Adds what depends on the format level: the defaults, and the owner of a listed job. */
     Event completed(Event event, ClusterState state, Principal sender) {
       boolean lists = named.contains(Setting.JOB_LIST) && state.hasLevel(RuleLevel.LIST_OWNERS);
-      return event instanceof Event.SubmitJob submit
-          ? new Event.SubmitJob(
+      return event instanceof JobEvent.SubmitJob submit
+          ? new JobEvent.SubmitJob(
               requestId,
               JobStarts.withDefaults(submit.spec(), named, state.members().format()),
               submit.restore(),
@@ -109,7 +110,7 @@ public final class JobStarts {
    *
    * @param pool the pool that the user has named, or empty if the job keeps its pool
    */
-  CompletableFuture<Reply> restore(Command command, Event.RestoreJob wanted, String pool) {
+  CompletableFuture<Reply> restore(Command command, JobEvent.RestoreJob wanted, String pool) {
     ClusterState state = command.replica().state();
     NameHistory history = NameHistory.of(state, wanted.spec().name());
     JobState last = history.last();
@@ -125,7 +126,7 @@ public final class JobStarts {
             && !Requests.isRestoreAnswered(state, wanted.requestId());
     return propose(
         command,
-        new Event.RestoreJob(
+        new JobEvent.RestoreJob(
             wanted.requestId(),
             pool.isEmpty() ? spec : spec.withPool(pool),
             wanted.from(),

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.admin.commands;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import java.util.List;
@@ -20,7 +20,7 @@ final class RescaleAdvice {
   private RescaleAdvice() {}
 
   /** Returns the advice, or an empty result if the rescale does not have this problem. */
-  static Optional<String> of(JobGraph graph, Event.RescaleJob event) {
+  static Optional<String> of(JobGraph graph, JobEvent.RescaleJob event) {
     Set<String> fixed = graph.fixedOperators();
     for (String named : event.operators().keySet()) {
       if (graph.operator(named) == null || fixed.contains(named)) {
@@ -42,7 +42,7 @@ final class RescaleAdvice {
     return Optional.empty();
   }
 
-  private static int wanted(OperatorNode node, Event.RescaleJob event) {
+  private static int wanted(OperatorNode node, JobEvent.RescaleJob event) {
     int others = event.parallelism() == 0 ? node.parallelism() : event.parallelism();
     return event.operators().getOrDefault(node.id(), others);
   }

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.admin.commands;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.member.CounterFloors;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
@@ -96,7 +96,7 @@ public final class RestoreCommands {
                             new Command(call, body, term, replica), event, wish.pool())));
   }
 
-  private Event.RestoreJob prepare(String requestId, Wish wish, ForeignLocation place) {
+  private JobEvent.RestoreJob prepare(String requestId, Wish wish, ForeignLocation place) {
     String clusterId = replica.state().clusterId();
     if (clusterId.isEmpty()) {
       throw ProblemException.of(503, "no-leader", "the cluster is not founded yet; try again");
@@ -118,8 +118,8 @@ public final class RestoreCommands {
       JobSpec spec = named.withLibraries(fetchLibraries(foreign, place, named.libraries()));
       boolean namesSavepoint =
           !place.checkpoint().isEmpty() && !found.metadata().savepoint().isEmpty();
-      Event.RestoreJob event =
-          new Event.RestoreJob(
+      JobEvent.RestoreJob event =
+          new JobEvent.RestoreJob(
               requestId, spec, checkpoint(place, found), wish.older() || namesSavepoint);
       int bytes = RecordCodec.encode(event).length;
       if (bytes > MAX_EVENT_BYTES) {

@@ -96,7 +96,8 @@ public final class UpgradeCommands {
                 .thenCompose(
                     to ->
                         command.propose(
-                            new Event.UpgradeJob(requestId, job.id(), to), Accepted.Upgrade::new)));
+                            new VersionEvent.UpgradeJob(requestId, job.id(), to),
+                            Accepted.Upgrade::new)));
   }
 
   /** The body of a request to return to a cut, and of its check. */

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint.event;
 
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
+import io.cairn.coordinator.checkpoint.state.AgentKill;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
@@ -70,4 +71,10 @@ public sealed interface AgentEvent extends Event {
       Text.asked(requestId, who);
     }
   }
+
+  /**
+   * The leader records what it knows about the end of a process, and replaces what it knew before.
+   */
+  @Field(value = 82, level = RuleLevel.LOGGED_KILLS)
+  record AgentKilled(@Field(1) AgentKill kill) implements AgentEvent {}
 }

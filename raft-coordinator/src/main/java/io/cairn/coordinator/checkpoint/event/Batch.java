@@ -12,8 +12,8 @@ import java.util.List;
  */
 public record Batch(long elapsedMillis, long wallMillis, List<Event> events) {
   /**
-   * The maximum number of events in a batch. Each ack of an {@link Event.AckRun} counts as one
-   * event.
+   * The maximum number of events in a batch. Each ack of an {@link CheckpointEvent.AckRun} counts
+   * as one event.
    */
   public static final int MAX_EVENTS = 2_048;
 
@@ -26,11 +26,14 @@ public record Batch(long elapsedMillis, long wallMillis, List<Event> events) {
     }
   }
 
-  /** Counts the events in the list. Each ack of an {@link Event.AckRun} counts as one event. */
+  /**
+   * Counts the events in the list. Each ack of an {@link CheckpointEvent.AckRun} counts as one
+   * event.
+   */
   public static int count(List<Event> events) {
     int count = 0;
     for (Event event : events) {
-      count += event instanceof Event.AckRun run ? Math.max(1, run.acks().size()) : 1;
+      count += event instanceof CheckpointEvent.AckRun run ? Math.max(1, run.acks().size()) : 1;
     }
     return count;
   }

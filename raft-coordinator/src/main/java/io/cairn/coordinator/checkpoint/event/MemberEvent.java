@@ -9,6 +9,14 @@ import java.util.List;
 
 /** An event about the coordinators themselves: their members, their leader, formats and limits. */
 public sealed interface MemberEvent extends Event {
+  /** The first event of a cluster. It sets the cluster's id. */
+  @Field(1)
+  record Bootstrap(@Field(1) String clusterId) implements MemberEvent {
+    public Bootstrap {
+      Text.name("cluster id", clusterId);
+    }
+  }
+
   /**
    * Records a coordinator's addresses before it is added to Raft's configuration. {@code who} is
    * empty for a member from the configuration files.

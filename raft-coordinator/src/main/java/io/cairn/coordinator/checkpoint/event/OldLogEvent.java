@@ -42,7 +42,7 @@ public sealed interface OldLogEvent extends Event {
    */
   record AdoptedCheckpoint(
       @Field(1) JobSpec spec,
-      @Field(2) Event.AckRun acks,
+      @Field(2) CheckpointEvent.AckRun acks,
       @Field(3) CheckpointKind kind,
       @Field(4) String savepoint,
       @Field(5) long requestedWallMillis,

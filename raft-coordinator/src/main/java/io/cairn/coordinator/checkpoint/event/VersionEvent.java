@@ -9,8 +9,21 @@ import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.Text;
 import java.util.List;
 
-/** An event about the probation of a job's new version, or about its previous versions. */
-public sealed interface VersionEvent extends Event.OfVersions {
+/** An event about an upgrade of a job, its probation, or the job's previous versions. */
+public sealed interface VersionEvent extends Event, OfJob {
+  /** A user replaces the code of a job. The rule allocates the upgrade's id. */
+  @Field(value = 35, level = 11, feature = "upgrading a job")
+  record UpgradeJob(@Field(1) String requestId, @Field(2) JobId job, @Field(3) UpgradeRequest to)
+      implements VersionEvent, Asked {
+    public UpgradeJob {
+      Text.name("request id", requestId);
+    }
+  }
+
+  /** The time limit for the present step of a job's upgrade has passed. */
+  @Field(value = 36, level = 11)
+  record UpgradeOverdue(@Field(1) JobId job) implements VersionEvent {}
+
   /** These operators of a new version have emitted or read a record in this attempt. */
   @Field(value = 40, level = RuleLevel.PROBATION)
   record OperatorsTried(

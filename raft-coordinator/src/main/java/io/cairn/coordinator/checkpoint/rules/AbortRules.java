@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class AbortRules {
   private AbortRules() {}
 
-  static Verdict abort(ClusterState state, Event.AbortCheckpoint event) {
+  static Verdict abort(ClusterState state, CheckpointEvent.AbortCheckpoint event) {
     JobState job = state.existing(event.job());
     CheckpointState open = job.checkpoint(event.checkpoint());
     if (open == null || !open.status().isUnfinished()) {
@@ -51,7 +51,7 @@ final class AbortRules {
    * user gets an error.
    */
   private static Verdict tooLate(
-      ClusterState state, Event.AbortCheckpoint event, @Nullable CheckpointState ended) {
+      ClusterState state, CheckpointEvent.AbortCheckpoint event, @Nullable CheckpointState ended) {
     if (event.requestId().isEmpty()) {
       return Verdict.ignored(state, "checkpoint " + event.checkpoint() + " is not in progress");
     }
@@ -67,7 +67,7 @@ final class AbortRules {
    * missing. That is checked again here, because the ack may have arrived after the leader proposed
    * the abort.
    */
-  private static AbortCause cause(Event.AbortCheckpoint event, CheckpointState open) {
+  private static AbortCause cause(CheckpointEvent.AbortCheckpoint event, CheckpointState open) {
     boolean blamed =
         event.reason() == AbortReason.TIMEOUT
             && event.task() >= 0

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
@@ -53,7 +53,7 @@ final class AckRules {
    * Applies the acks. The event is accepted if at least one ack is accepted. Otherwise the outcome
    * says why the last ack was refused.
    */
-  static Verdict acknowledge(ClusterState state, Event.Acked event) {
+  static Verdict acknowledge(ClusterState state, CheckpointEvent.Acked event) {
     JobState job = state.job(event.job());
     CheckpointState open = job == null ? null : job.checkpoint(event.checkpoint());
     Verdict last = Verdict.ignored(state, "no such checkpoint");

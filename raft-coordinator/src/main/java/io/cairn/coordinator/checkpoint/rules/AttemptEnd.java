@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.failure.RestartBudget;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -58,7 +58,7 @@ final class AttemptEnd {
     return next;
   }
 
-  static Verdict restart(ClusterState state, Event.RestartJob event) {
+  static Verdict restart(ClusterState state, JobEvent.RestartJob event) {
     JobState job = state.existing(event.job());
     if (job.status().isEnded()) {
       return Verdict.conflict(

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.failure.RestartBudget;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class AttemptRules {
   private AttemptRules() {}
 
-  static Verdict start(ClusterState state, Event.StartAttempt event) {
+  static Verdict start(ClusterState state, JobEvent.StartAttempt event) {
     JobState job = state.existing(event.job());
     Verdict refusal = refuse(state, job, event);
     if (refusal != null) {
@@ -73,7 +73,7 @@ public final class AttemptRules {
   }
 
   private static @Nullable Verdict refuse(
-      ClusterState state, JobState job, Event.StartAttempt event) {
+      ClusterState state, JobState job, JobEvent.StartAttempt event) {
     if (job.status().isEnded()) {
       return Verdict.rejected(state, Outcome.Code.STALE, job.id() + " has ended");
     }

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.BackupEnded;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.state.Backups;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -9,7 +9,7 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 final class BackupRules {
   private BackupRules() {}
 
-  static Verdict ended(ClusterState state, BackupEnded event) {
+  static Verdict ended(ClusterState state, CheckpointEvent.BackupEnded event) {
     JobState job = state.job(event.job());
     if (job == null) {
       return Verdict.notFound(state, "no " + event.job());

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -25,7 +25,7 @@ import java.util.List;
 final class BadRecordRules {
   private BadRecordRules() {}
 
-  static Verdict override(ClusterState state, Event.BadRecordsOverridden event) {
+  static Verdict override(ClusterState state, JobEvent.BadRecordsOverridden event) {
     JobState job = state.existing(event.job());
     BadRecordOverride wanted = event.override();
     if (job.status().isEnded() && !endedBadly(job)) {

@@ -1,6 +1,8 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -21,10 +23,10 @@ public record Change(Event event, Outcome outcome, ClusterState before, ClusterS
    * nothing new to do.
    */
   public boolean isProgress() {
-    if (event instanceof Event.Acked ack) {
+    if (event instanceof CheckpointEvent.Acked ack) {
       return isSame(ack.job(), ack.checkpoint());
     }
-    return event instanceof Event.TaskStatusUpdate status
+    return event instanceof JobEvent.TaskStatusUpdate status
         && status.phase().isOfCheckpoint()
         && isSame(status.job(), status.checkpoint());
   }

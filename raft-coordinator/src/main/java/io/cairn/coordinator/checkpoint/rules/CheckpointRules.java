@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.member.CounterFloors;
@@ -41,7 +42,7 @@ public final class CheckpointRules {
 
   private CheckpointRules() {}
 
-  static Verdict request(ClusterState state, Event.CheckpointRequest event) {
+  static Verdict request(ClusterState state, CheckpointEvent.CheckpointRequest event) {
     JobState job = state.existing(event.job());
     AttemptState attempt = job.attempt();
     String obstacle = obstacle(state, job, event.kind());
@@ -172,7 +173,7 @@ public final class CheckpointRules {
   }
 
   /** Applies a task's report of the phase STARTED, LOCAL or DECLINED. */
-  static Verdict report(ClusterState state, Event.TaskStatusUpdate event) {
+  static Verdict report(ClusterState state, JobEvent.TaskStatusUpdate event) {
     JobState job = state.job(event.job());
     CheckpointState open = job == null ? null : job.checkpoint(event.checkpoint());
     if (job == null || open == null) {

@@ -1,9 +1,11 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
+import io.cairn.coordinator.checkpoint.event.OfJob;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -24,28 +26,28 @@ final class CommandEntries {
     Event event = change.event();
     ClusterState state = change.after();
     TimelineEntry entry =
-        event instanceof Event.OfJob of
+        event instanceof OfJob of
             ? ofJob(of, blank.about(state.job(of.job())))
             : ofCluster(state, event, blank);
     return entry.text().isEmpty() ? Optional.empty() : Optional.of(entry);
   }
 
-  private static TimelineEntry ofJob(Event.OfJob event, TimelineEntry blank) {
-    if (event instanceof Event.StopJob stop) {
+  private static TimelineEntry ofJob(OfJob event, TimelineEntry blank) {
+    if (event instanceof JobEvent.StopJob stop) {
       return said(blank, stop.who(), "stop (" + word(stop.mode()) + ")");
-    } else if (event instanceof Event.RestartJob restart) {
+    } else if (event instanceof JobEvent.RestartJob restart) {
       return said(
           blank,
           restart.who(),
           restart.from().isNone() ? "restart" : "restart from checkpoint " + restart.from());
-    } else if (event instanceof Event.MoveJob move) {
+    } else if (event instanceof JobEvent.MoveJob move) {
       return said(
           blank,
           move.who(),
           move.slots().isEmpty()
               ? "move to the pool " + move.pool()
               : "move to the slots " + move.slots());
-    } else if (event instanceof Event.RescaleJob rescale) {
+    } else if (event instanceof JobEvent.RescaleJob rescale) {
       return said(
           blank,
           rescale.who(),
@@ -53,25 +55,25 @@ final class CommandEntries {
               + (rescale.operators().isEmpty()
                   ? Integer.toString(rescale.parallelism())
                   : rescale.operators().toString()));
-    } else if (event instanceof Event.UpgradeJob upgrade) {
+    } else if (event instanceof VersionEvent.UpgradeJob upgrade) {
       return said(
           blank, upgrade.to().who(), upgrade.to().step().returnsTo() > 0 ? "roll back" : "upgrade");
     } else if (event instanceof VersionEvent.ReturnToCut back) {
       return said(blank, back.who(), "roll back to the cut of version " + back.version());
     } else if (event instanceof VersionEvent.UpgradeWithdrawn withdrawn) {
       return said(blank, withdrawn.who(), "withdraw upgrade " + withdrawn.upgrade());
-    } else if (event instanceof Event.CheckpointRequest request) {
+    } else if (event instanceof CheckpointEvent.CheckpointRequest request) {
       return said(
           blank,
           request.who(),
           request.kind().isSavepoint()
               ? "take a savepoint " + request.name()
               : "take a checkpoint");
-    } else if (event instanceof Event.AbortCheckpoint abort) {
+    } else if (event instanceof CheckpointEvent.AbortCheckpoint abort) {
       return said(blank, abort.who(), "abort checkpoint " + abort.checkpoint());
-    } else if (event instanceof Event.SavepointDeleted deleted) {
+    } else if (event instanceof CheckpointEvent.SavepointDeleted deleted) {
       return said(blank, deleted.who(), "delete the savepoint " + deleted.name());
-    } else if (event instanceof Event.BadRecordsOverridden bad) {
+    } else if (event instanceof JobEvent.BadRecordsOverridden bad) {
       return said(
           blank,
           bad.override().who(),
@@ -84,13 +86,13 @@ final class CommandEntries {
   }
 
   private static TimelineEntry ofCluster(ClusterState state, Event event, TimelineEntry blank) {
-    if (event instanceof Event.SubmitJob submit) {
+    if (event instanceof JobEvent.SubmitJob submit) {
       return blank.withText("submit").about(state.jobNamed(submit.spec().name()));
-    } else if (event instanceof Event.RestoreJob restore) {
+    } else if (event instanceof JobEvent.RestoreJob restore) {
       return blank
           .withText("restore from stored files")
           .about(state.jobNamed(restore.spec().name()));
-    } else if (event instanceof CheckpointsDeleted deleted) {
+    } else if (event instanceof CheckpointEvent.CheckpointsDeleted deleted) {
       return blank.withText("delete checkpoints").about(state.job(deleted.job()));
     } else if (event instanceof AgentEvent.AgentDraining drain) {
       return said(blank, drain.who(), drain.draining() ? "drain" : "undrain")

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.failure.RestartBudget;
 import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 final class CompletionRules {
   private CompletionRules() {}
 
-  static Verdict durable(ClusterState state, Event.MetadataDurable event) {
+  static Verdict durable(ClusterState state, CheckpointEvent.MetadataDurable event) {
     JobState job = state.job(event.job());
     CheckpointState open = job == null ? null : job.checkpoint(event.checkpoint());
     if (job == null || open == null || open.status() != CheckpointStatus.COMMITTING) {

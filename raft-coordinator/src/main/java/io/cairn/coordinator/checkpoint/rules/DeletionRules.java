@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.CommittedOutput;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class DeletionRules {
   private DeletionRules() {}
 
-  static Verdict delete(ClusterState state, CheckpointsDeleted event) {
+  static Verdict delete(ClusterState state, CheckpointEvent.CheckpointsDeleted event) {
     JobState job = state.job(event.job());
     if (job == null) {
       return Verdict.notFound(state, "no " + event.job());

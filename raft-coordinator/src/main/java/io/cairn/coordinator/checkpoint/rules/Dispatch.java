@@ -1,14 +1,13 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.AgentKilled;
 import io.cairn.coordinator.checkpoint.event.Asked;
-import io.cairn.coordinator.checkpoint.event.BackupEnded;
-import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
-import io.cairn.coordinator.checkpoint.event.JobHeld;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
+import io.cairn.coordinator.checkpoint.event.OfJob;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent;
 import io.cairn.coordinator.checkpoint.event.TimelineEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
@@ -33,16 +32,16 @@ public final class Dispatch {
     on(AgentEvent.RegisterAgent.class, AgentRules::register);
     on(AgentEvent.AgentStopping.class, AgentRules::stopping);
     on(AgentEvent.AgentLost.class, AgentRules::lost);
-    on(Event.StartAttempt.class, ofJob(AttemptRules::start));
-    on(Event.TaskStatusUpdate.class, Dispatch::report);
-    on(Event.CheckpointRequest.class, Dispatch::request);
-    on(Event.CheckpointComplete.class, AckRules::acknowledge);
-    on(Event.AckRun.class, AckRules::acknowledge);
-    on(Event.MetadataDurable.class, CompletionRules::durable);
-    on(Event.AbortCheckpoint.class, Dispatch::abort);
-    on(Event.SinkCommitted.class, SinkRules::committed);
-    on(Event.FilesDeleted.class, Retention::deleted);
-    on(Event.FilesMissing.class, MissingRules::found);
+    on(JobEvent.StartAttempt.class, ofJob(AttemptRules::start));
+    on(JobEvent.TaskStatusUpdate.class, Dispatch::report);
+    on(CheckpointEvent.CheckpointRequest.class, Dispatch::request);
+    on(CheckpointEvent.CheckpointComplete.class, AckRules::acknowledge);
+    on(CheckpointEvent.AckRun.class, AckRules::acknowledge);
+    on(CheckpointEvent.MetadataDurable.class, CompletionRules::durable);
+    on(CheckpointEvent.AbortCheckpoint.class, Dispatch::abort);
+    on(CheckpointEvent.SinkCommitted.class, SinkRules::committed);
+    on(CheckpointEvent.FilesDeleted.class, Retention::deleted);
+    on(CheckpointEvent.FilesMissing.class, MissingRules::found);
     on(MemberEvent.MemberDescribed.class, MemberRules::describe);
     on(MemberEvent.MemberRemoved.class, MemberRules::remove);
     on(MemberEvent.LeaderStarted.class, MemberRules::lead);
@@ -53,14 +52,14 @@ public final class Dispatch {
     on(MemberEvent.EventsRefused.class, (state, event) -> Verdict.accepted(state));
     on(TimelineEvent.RequestedBy.class, (state, event) -> Verdict.accepted(state));
     on(TimelineEvent.AlarmChanged.class, (state, event) -> Verdict.accepted(state));
-    on(BackupEnded.class, BackupRules::ended);
+    on(CheckpointEvent.BackupEnded.class, BackupRules::ended);
     on(HealthEvent.AgentExcluded.class, ExclusionRules::exclude);
     on(HealthEvent.ExclusionServed.class, ExclusionRules::served);
     on(HealthEvent.TasksEvicted.class, ExclusionRules::evict);
-    on(JobHeld.class, HoldRules::killsAgents);
-    on(AgentKilled.class, KillRules::killed);
-    on(Event.LoadMeasured.class, ofJob(RescaleRules::measured));
-    on(Event.UpgradeOverdue.class, ofJob(UpgradeSteps::overdue));
+    on(JobEvent.JobHeld.class, HoldRules::killsAgents);
+    on(AgentEvent.AgentKilled.class, KillRules::killed);
+    on(JobEvent.LoadMeasured.class, ofJob(RescaleRules::measured));
+    on(VersionEvent.UpgradeOverdue.class, ofJob(UpgradeSteps::overdue));
     on(VersionEvent.OperatorsTried.class, ofJob(UpgradeSteps::tried));
     on(VersionEvent.CutGivenUp.class, ofJob(UpgradeSteps::cutGivenUp));
     on(VersionEvent.CutExpired.class, ofJob(KeptCuts::expired));
@@ -70,22 +69,26 @@ public final class Dispatch {
     once(OldLogEvent.JobsContinued.class, "continue", OldLogRules::continued);
     once(VersionEvent.ReturnToCut.class, "rollback", ofJob(RollbackRules::returnToCut));
     once(VersionEvent.UpgradeWithdrawn.class, "withdrawal", ofJob(UpgradeRules::withdraw));
-    once(Event.SubmitJob.class, Requests.SUBMIT, SubmitRules::submit);
-    once(Event.RestoreJob.class, Requests.RESTORE, ForeignRules::restore);
-    once(Event.StopJob.class, "stop", ofJob(JobRules::stop));
-    once(Event.MoveJob.class, "move", ofJob(MoveRules::move));
-    once(Event.RescaleJob.class, Requests.RESCALE, ofJob(RescaleRules::rescale));
-    once(Event.UpgradeJob.class, "upgrade", ofJob(UpgradeRules::upgrade));
-    once(Event.RestartJob.class, "restart", ofJob(AttemptEnd::restart));
-    once(Event.SettingsChanged.class, "settings", ofJob(SettingsRules::change));
-    once(Event.BadRecordsOverridden.class, "bad-records", ofJob(BadRecordRules::override));
-    once(Event.SavepointDeleted.class, "savepoint-deletion", ofJob(SavepointRules::delete));
-    once(CheckpointsDeleted.class, "checkpoint-deletion", DeletionRules::delete);
+    once(JobEvent.SubmitJob.class, Requests.SUBMIT, SubmitRules::submit);
+    once(JobEvent.RestoreJob.class, Requests.RESTORE, ForeignRules::restore);
+    once(JobEvent.StopJob.class, "stop", ofJob(JobRules::stop));
+    once(JobEvent.MoveJob.class, "move", ofJob(MoveRules::move));
+    once(JobEvent.RescaleJob.class, Requests.RESCALE, ofJob(RescaleRules::rescale));
+    once(VersionEvent.UpgradeJob.class, "upgrade", ofJob(UpgradeRules::upgrade));
+    once(JobEvent.RestartJob.class, "restart", ofJob(AttemptEnd::restart));
+    once(JobEvent.SettingsChanged.class, "settings", ofJob(SettingsRules::change));
+    once(JobEvent.BadRecordsOverridden.class, "bad-records", ofJob(BadRecordRules::override));
+    once(
+        CheckpointEvent.SavepointDeleted.class,
+        "savepoint-deletion",
+        ofJob(SavepointRules::delete));
+    once(CheckpointEvent.CheckpointsDeleted.class, "checkpoint-deletion", DeletionRules::delete);
     once(AgentEvent.AgentDraining.class, "drain", DrainRules::change);
     once(HealthEvent.AgentReadmitted.class, "readmission", ExclusionRules::readmit);
     once(AgentEvent.AgentRemoved.class, "agent-removal", AgentRules::remove);
     RULES.put(
-        Event.Bootstrap.class, (state, event) -> Verdict.ignored(state, "the cluster has an id"));
+        MemberEvent.Bootstrap.class,
+        (state, event) -> Verdict.ignored(state, "the cluster has an id"));
     checkThatAllHaveOne(Event.class);
   }
 
@@ -93,7 +96,7 @@ public final class Dispatch {
 
   public static Verdict apply(ClusterState state, Event event) {
     if (!state.isBootstrapped()) {
-      return event instanceof Event.Bootstrap first
+      return event instanceof MemberEvent.Bootstrap first
           ? bootstrap(state, first)
           : Verdict.rejected(state, Outcome.Code.NOT_BOOTSTRAPPED, "the cluster has no id yet");
     }
@@ -126,7 +129,7 @@ public final class Dispatch {
   }
 
   /** Wraps a rule that needs the event's job to exist. */
-  private static <E extends Event.OfJob> Rule<E> ofJob(Rule<E> rule) {
+  private static <E extends Event & OfJob> Rule<E> ofJob(Rule<E> rule) {
     return (state, event) ->
         state.job(event.job()) == null
             ? Verdict.notFound(state, "no " + event.job())
@@ -143,20 +146,20 @@ public final class Dispatch {
     }
   }
 
-  private static Verdict bootstrap(ClusterState state, Event.Bootstrap event) {
+  private static Verdict bootstrap(ClusterState state, MemberEvent.Bootstrap event) {
     return event.clusterId().isEmpty()
         ? Verdict.invalid(state, "the cluster id is empty")
         : Verdict.accepted(state.withClusterId(event.clusterId()));
   }
 
-  private static Verdict report(ClusterState state, Event.TaskStatusUpdate event) {
+  private static Verdict report(ClusterState state, JobEvent.TaskStatusUpdate event) {
     return event.phase().isOfCheckpoint()
         ? CheckpointRules.report(state, event)
         : TaskRules.report(state, event);
   }
 
-  private static Verdict request(ClusterState state, Event.CheckpointRequest event) {
-    Rule<Event.CheckpointRequest> rule = ofJob(CheckpointRules::request);
+  private static Verdict request(ClusterState state, CheckpointEvent.CheckpointRequest event) {
+    Rule<CheckpointEvent.CheckpointRequest> rule = ofJob(CheckpointRules::request);
     return switch (event.kind()) {
       case MANUAL ->
           Requests.once(state, "checkpoint", event.requestId(), () -> rule.apply(state, event));
@@ -166,8 +169,8 @@ public final class Dispatch {
     };
   }
 
-  private static Verdict abort(ClusterState state, Event.AbortCheckpoint event) {
-    Rule<Event.AbortCheckpoint> rule = ofJob(AbortRules::abort);
+  private static Verdict abort(ClusterState state, CheckpointEvent.AbortCheckpoint event) {
+    Rule<CheckpointEvent.AbortCheckpoint> rule = ofJob(AbortRules::abort);
     return event.requestId().isEmpty()
         ? rule.apply(state, event)
         : Requests.once(state, "abort", event.requestId(), () -> rule.apply(state, event));

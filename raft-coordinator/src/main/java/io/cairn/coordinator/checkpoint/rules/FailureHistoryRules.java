@@ -1,7 +1,7 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.api.SinceLevel;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.failure.Failure;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
@@ -19,7 +19,7 @@ final class FailureHistoryRules {
    * Records a task's report if it is a failure of a task that is running or being deployed. A
    * repeated report is not counted again, because the first one has ended the task's attempt.
    */
-  static ClusterState reported(ClusterState state, Event.TaskStatusUpdate event) {
+  static ClusterState reported(ClusterState state, JobEvent.TaskStatusUpdate event) {
     JobState job = state.job(event.job());
     AttemptState attempt = job == null ? null : job.attempt();
     if (event.phase() != TaskPhase.FAILED || job == null || attempt == null) {

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
@@ -18,7 +18,7 @@ final class ForeignRules {
    * its deployments. So nothing that the other cluster left behind can be mistaken for this job's
    * data.
    */
-  static Verdict restore(ClusterState state, Event.RestoreJob event) {
+  static Verdict restore(ClusterState state, JobEvent.RestoreJob event) {
     ForeignCheckpoint from = event.from();
     if (from.handles().size() != event.spec().graph().taskCount()) {
       return Verdict.invalid(
@@ -36,7 +36,7 @@ final class ForeignRules {
     return create(state, event);
   }
 
-  private static Verdict create(ClusterState state, Event.RestoreJob event) {
+  private static Verdict create(ClusterState state, JobEvent.RestoreJob event) {
     ForeignCheckpoint from = event.from();
     for (JobState job : state.jobs().values()) {
       ForeignCheckpoint other = job.savepoints().foreign();

@@ -1,7 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.event.JobHeld;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AgentKill;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
@@ -30,7 +29,7 @@ public final class HoldRules {
   /**
    * Returns whether a task's failure reports damage in the checkpoint that the attempt restores.
    */
-  static boolean isDamage(AttemptState attempt, Event.TaskStatusUpdate failed) {
+  static boolean isDamage(AttemptState attempt, JobEvent.TaskStatusUpdate failed) {
     CheckpointId named = failed.checkpoint();
     CheckpointId restored = attempt.restoreFrom();
     // If the job starts from a savepoint or from another cluster's checkpoint, the attempt's
@@ -54,7 +53,7 @@ public final class HoldRules {
   }
 
   /** Holds a restarting job for a user's decision, and stops the regions that still run. */
-  static Verdict killsAgents(ClusterState state, JobHeld event) {
+  static Verdict killsAgents(ClusterState state, JobEvent.JobHeld event) {
     JobState job = state.job(event.job());
     AttemptState attempt = job == null ? null : job.attempt();
     if (job == null

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.api.SinceLevel;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.failure.RestartBudget;
 import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -153,7 +153,7 @@ final class JobRules {
         attempt == null ? ended : ended.withAttempt(attempt.withStatus(AttemptStatus.ENDED)));
   }
 
-  static Verdict stop(ClusterState state, Event.StopJob event) {
+  static Verdict stop(ClusterState state, JobEvent.StopJob event) {
     JobState job = state.existing(event.job());
     if (job.status() == JobStatus.FAILED
         && event.mode() == StopMode.CANCEL

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.AgentKilled;
+import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.state.AgentKill;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
@@ -39,7 +39,7 @@ public final class KillRules {
         .orElse(null);
   }
 
-  static Verdict killed(ClusterState state, AgentKilled event) {
+  static Verdict killed(ClusterState state, AgentEvent.AgentKilled event) {
     AgentKill kill = event.kill();
     AgentKill known = of(state, kill.process());
     if (!isGone(state, kill.process())) {

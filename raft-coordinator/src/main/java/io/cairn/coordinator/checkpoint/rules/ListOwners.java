@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -21,14 +21,14 @@ final class ListOwners {
   }
 
   /** Gives the job that a submission has created the owner whom it names. */
-  static Verdict after(Verdict verdict, Event.SubmitJob event) {
+  static Verdict after(Verdict verdict, JobEvent.SubmitJob event) {
     return event.listOwner().isEmpty()
         ? verdict
         : assign(verdict, event.spec().name(), event.listOwner());
   }
 
   /** Changes the owner if the event names the list, even if that is the job's present list. */
-  static Verdict after(Verdict verdict, JobState job, Event.SettingsChanged event) {
+  static Verdict after(Verdict verdict, JobState job, JobEvent.SettingsChanged event) {
     return event.values().containsKey(Setting.JOB_LIST)
         ? assign(verdict, job.spec().name(), event.who())
         : verdict;

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
@@ -17,7 +17,7 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 final class MissingRules {
   private MissingRules() {}
 
-  static Verdict found(ClusterState state, Event.FilesMissing event) {
+  static Verdict found(ClusterState state, CheckpointEvent.FilesMissing event) {
     JobState job = state.job(event.job());
     if (job == null) {
       return Verdict.ignored(state, "no " + event.job());

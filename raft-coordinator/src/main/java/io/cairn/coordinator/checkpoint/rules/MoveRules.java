@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class MoveRules {
   private MoveRules() {}
 
-  static Verdict move(ClusterState state, Event.MoveJob event) {
+  static Verdict move(ClusterState state, JobEvent.MoveJob event) {
     JobState job = state.existing(event.job());
     if (job.status().isEnded()) {
       return Verdict.conflict(

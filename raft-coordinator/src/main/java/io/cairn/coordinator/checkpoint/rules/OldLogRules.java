@@ -1,7 +1,9 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
+import io.cairn.coordinator.checkpoint.event.OfJob;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent;
 import io.cairn.coordinator.checkpoint.member.CounterFloors;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
@@ -57,14 +59,14 @@ public final class OldLogRules {
   /** Returns the refusal of an event that would change a held job, or else null. */
   static @Nullable Verdict refusal(ClusterState state, Event event) {
     if (state.oldLog() == null
-        || (event instanceof Event.StopJob stop && stop.mode() == StopMode.CANCEL)) {
+        || (event instanceof JobEvent.StopJob stop && stop.mode() == StopMode.CANCEL)) {
       return null;
     }
     boolean changesJob =
-        event instanceof Event.OfJob
-            || event instanceof Event.SubmitJob
-            || event instanceof Event.RestoreJob
-            || event instanceof CheckpointsDeleted;
+        event instanceof OfJob
+            || event instanceof JobEvent.SubmitJob
+            || event instanceof JobEvent.RestoreJob
+            || event instanceof CheckpointEvent.CheckpointsDeleted;
     return changesJob ? Verdict.conflict(state, REASON + "; " + REMEDY) : null;
   }
 

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class RescaleRules {
   private RescaleRules() {}
 
-  static Verdict rescale(ClusterState state, Event.RescaleJob event) {
+  static Verdict rescale(ClusterState state, JobEvent.RescaleJob event) {
     JobState job = state.existing(event.job());
     if (isShortOfSlots(state, job)) {
       return rescaleWaiting(state, job, event);
@@ -84,7 +84,8 @@ final class RescaleRules {
    * cannot end before the job runs. An upgrade is rolled back, and another rescale is replaced. A
    * stop stays in force.
    */
-  private static Verdict rescaleWaiting(ClusterState state, JobState job, Event.RescaleJob event) {
+  private static Verdict rescaleWaiting(
+      ClusterState state, JobState job, JobEvent.RescaleJob event) {
     Upgrade upgrade = job.versions().inProgress();
     String why = "the job waited for slots, and was rescaled";
     ClusterState next = upgrade == null ? state : UpgradeRules.rollBack(state, job, upgrade, why);
@@ -120,7 +121,7 @@ final class RescaleRules {
   }
 
   /** Stores what automatic scaling remembers. A step that it has chosen is a separate event. */
-  static Verdict measured(ClusterState state, Event.LoadMeasured event) {
+  static Verdict measured(ClusterState state, JobEvent.LoadMeasured event) {
     JobState job = state.existing(event.job());
     return job.isLiveAttempt(event.attempt())
         ? Verdict.accepted(state.with(job.withScaling(event.scaling())))
@@ -146,7 +147,7 @@ final class RescaleRules {
     return conflict == null && StopRules.isStopping(job) ? job.id() + " is stopping" : conflict;
   }
 
-  private static JobGraph wanted(JobGraph now, Event.RescaleJob event) {
+  private static JobGraph wanted(JobGraph now, JobEvent.RescaleJob event) {
     for (String named : event.operators().keySet()) {
       if (now.operator(named) == null) {
         throw new IllegalArgumentException(

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
@@ -71,7 +71,7 @@ final class Retention {
    * Records that condemned segments were deleted. Checkpoints whose metadata was deleted become
    * DISCARDED.
    */
-  static Verdict deleted(ClusterState state, Event.FilesDeleted event) {
+  static Verdict deleted(ClusterState state, CheckpointEvent.FilesDeleted event) {
     JobState job = state.job(event.job());
     if (job == null) {
       return Verdict.ignored(state, "no " + event.job());

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -170,7 +170,7 @@ public final class RollbackRules {
    * return. What it drops belongs to the upgrade, so a failure leaves no consent behind. Returns
    * null for every other submission.
    */
-  static @Nullable Verdict submitted(ClusterState state, Event.SubmitJob event) {
+  static @Nullable Verdict submitted(ClusterState state, JobEvent.SubmitJob event) {
     RestoreWish wish = event.restore();
     if (wish == null
         || wish.job() != null
@@ -335,7 +335,7 @@ public final class RollbackRules {
    * version becomes a previous one if the code differs. A start without state begins a new history.
    */
   static VersionHistory continued(
-      ClusterState state, Event.SubmitJob event, @Nullable RestoreOrigin origin) {
+      ClusterState state, JobEvent.SubmitJob event, @Nullable RestoreOrigin origin) {
     JobState last = state.jobNamed(event.spec().name());
     RestoreWish wish = event.restore();
     if (last == null || wish == null || origin == null || !state.hasLevel(RuleLevel.ROLLBACK)) {

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
@@ -99,7 +100,7 @@ public final class SavepointRules {
    * checkpoint is not a savepoint.
    */
   static @Nullable SavepointInfo info(
-      JobState job, Event.CheckpointRequest event, CheckpointId id) {
+      JobState job, CheckpointEvent.CheckpointRequest event, CheckpointId id) {
     if (event.kind() == CheckpointKind.SAVEPOINT) {
       return info(event.name(), event.who(), id);
     }
@@ -117,7 +118,7 @@ public final class SavepointRules {
    * Records that the job is to stop with a savepoint. From now on, the job takes no other
    * checkpoint.
    */
-  static Verdict stop(ClusterState state, JobState job, Event.StopJob event) {
+  static Verdict stop(ClusterState state, JobState job, JobEvent.StopJob event) {
     JobSavepoints.Stop wanted = new JobSavepoints.Stop(event.name(), event.who());
     JobSavepoints.Stop known = job.savepoints().stop();
     if (known != null && known.name().equals(wanted.name())) {
@@ -160,7 +161,7 @@ public final class SavepointRules {
    * Deletes a savepoint at a user's request. It becomes SUBSUMED, and the leader then deletes its
    * files, starting with the metadata.
    */
-  static Verdict delete(ClusterState state, Event.SavepointDeleted event) {
+  static Verdict delete(ClusterState state, CheckpointEvent.SavepointDeleted event) {
     JobState job = state.existing(event.job());
     CheckpointState savepoint = named(job, event.name());
     SavepointInfo info = savepoint == null ? null : savepoint.savepoint();

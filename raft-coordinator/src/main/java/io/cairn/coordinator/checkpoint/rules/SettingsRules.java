@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.setting.SettingsChange;
@@ -17,7 +17,7 @@ import java.util.SortedMap;
 final class SettingsRules {
   private SettingsRules() {}
 
-  static Verdict change(ClusterState state, Event.SettingsChanged event) {
+  static Verdict change(ClusterState state, JobEvent.SettingsChanged event) {
     JobState job = state.existing(event.job());
     if (job.status().isEnded()) {
       return Verdict.conflict(state, job.id() + " has ended: " + job.status());
@@ -39,7 +39,7 @@ final class SettingsRules {
    * once.
    */
   private static Verdict change(
-      ClusterState state, JobState job, Event.SettingsChanged event, CheckpointSchedule wanted) {
+      ClusterState state, JobState job, JobEvent.SettingsChanged event, CheckpointSchedule wanted) {
     List<SettingsChange.Difference> differences = differences(job.schedule(), wanted);
     if (differences.isEmpty()) {
       return Verdict.accepted(state);

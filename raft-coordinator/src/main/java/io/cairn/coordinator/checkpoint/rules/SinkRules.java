@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
@@ -19,7 +19,7 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 final class SinkRules {
   private SinkRules() {}
 
-  static Verdict committed(ClusterState state, Event.SinkCommitted event) {
+  static Verdict committed(ClusterState state, CheckpointEvent.SinkCommitted event) {
     JobState job = state.job(event.job());
     AttemptState attempt = job == null ? null : job.attempt();
     if (job == null || attempt == null) {

@@ -2,6 +2,7 @@ package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.Asked;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.OfJob;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -56,7 +57,7 @@ final class SlotRules {
 
   /** Excludes the reports of tasks that change no job's status, which are nearly all events. */
   private static boolean mayChangeShares(ClusterState before, ClusterState state, Event event) {
-    if (!(event instanceof Event.OfJob of) || event instanceof Asked) {
+    if (!(event instanceof OfJob of) || event instanceof Asked) {
       return true;
     }
     JobState old = before.job(of.job());

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.api.SinceLevel;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -23,7 +23,7 @@ public final class SubmitRules {
 
   private SubmitRules() {}
 
-  static Verdict submit(ClusterState state, Event.SubmitJob event) {
+  static Verdict submit(ClusterState state, JobEvent.SubmitJob event) {
     Verdict refusal = refusal(state, event.spec());
     if (refusal != null) {
       return refusal;
@@ -88,7 +88,7 @@ public final class SubmitRules {
    * Returns whether a coordinator of release 0.4.0 or earlier would halt at this submission. Such a
    * coordinator may forget the very job from which the new one starts.
    */
-  public static boolean haltsOlderReleases(ClusterState state, Event.SubmitJob event) {
+  public static boolean haltsOlderReleases(ClusterState state, JobEvent.SubmitJob event) {
     if (state.hasLevel(RuleLevel.NAME_HISTORY)
         || event.restore() == null
         || refusal(state, event.spec()) != null) {

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.api.SinceLevel;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 final class TaskRules {
   private TaskRules() {}
 
-  static Verdict report(ClusterState state, Event.TaskStatusUpdate event) {
+  static Verdict report(ClusterState state, JobEvent.TaskStatusUpdate event) {
     return apply(FailureHistoryRules.reported(state, event), event);
   }
 
-  private static Verdict apply(ClusterState state, Event.TaskStatusUpdate event) {
+  private static Verdict apply(ClusterState state, JobEvent.TaskStatusUpdate event) {
     JobState job = state.job(event.job());
     if (job == null) {
       return Verdict.ignored(state, "no " + event.job());
@@ -127,7 +127,7 @@ final class TaskRules {
    * opened, or is a sink that has not delivered the restored output.
    */
   private static boolean failsOnState(
-      JobState job, @Nullable AttemptTask known, Event.TaskStatusUpdate event) {
+      JobState job, @Nullable AttemptTask known, JobEvent.TaskStatusUpdate event) {
     return !event.storeOutage()
         && (event.incurable()
             || known == null

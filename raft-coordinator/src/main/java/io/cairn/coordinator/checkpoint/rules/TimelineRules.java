@@ -1,10 +1,11 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.AgentKilled;
 import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent;
 import io.cairn.coordinator.checkpoint.event.TimelineEvent;
 import io.cairn.coordinator.checkpoint.failure.Failure;
@@ -69,7 +70,7 @@ public final class TimelineRules implements Transitions {
   /** Returns the change of the event at a position of a batch, with its entries in the timeline. */
   public static Change record(Change change, Batch batch, int position) {
     ClusterState after = change.after();
-    if (change.event() instanceof Event.Acked
+    if (change.event() instanceof CheckpointEvent.Acked
         || !after.hasLevel(RuleLevel.TIMELINE)
         || !change.outcome().isAccepted()
         || change.isProgress()) {
@@ -136,7 +137,7 @@ public final class TimelineRules implements Transitions {
               .done());
     } else if (change.event() instanceof OldLogEvent.OldLogFound found) {
       entries.add(entry(Kind.MEMBER, "the log is an old copy: " + found.evidence()));
-    } else if (change.event() instanceof AgentKilled killed) {
+    } else if (change.event() instanceof AgentEvent.AgentKilled killed) {
       kill(killed.kill());
     }
   }
@@ -311,7 +312,7 @@ public final class TimelineRules implements Transitions {
       return evicted.agent().value();
     }
     // A task that has only lost contact with another one has no stack trace.
-    return event instanceof Event.TaskStatusUpdate failed
+    return event instanceof JobEvent.TaskStatusUpdate failed
             && !failed.trace().isEmpty()
             && attempt != null
             && failed.task() >= 0

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.OfJob;
 import io.cairn.coordinator.checkpoint.member.Exclusion;
 import io.cairn.coordinator.checkpoint.member.MemberDirectory;
 import io.cairn.coordinator.checkpoint.setting.SettingsChange;
@@ -56,7 +56,7 @@ public interface Transitions {
           .values()
           .forEach(this::settings);
     }
-    JobState of = change.event() instanceof Event.OfJob event ? after.job(event.job()) : null;
+    JobState of = change.event() instanceof OfJob event ? after.job(event.job()) : null;
     if (of != null) {
       compareJob(before.job(of.id()), of);
     } else if (before.jobs() != after.jobs()) {

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 final class UpgradeRules {
   private UpgradeRules() {}
 
-  static Verdict upgrade(ClusterState state, Event.UpgradeJob event) {
+  static Verdict upgrade(ClusterState state, VersionEvent.UpgradeJob event) {
     JobState job = state.existing(event.job());
     UpgradeRequest request = WithoutCheckpoints.fitted(job, event.to());
     Verdict refusal = refusal(state, job, request);
@@ -195,8 +195,8 @@ final class UpgradeRules {
 
   private static ClusterState withSettings(ClusterState state, JobState job, Upgrade upgrade) {
     UpgradeRequest request = upgrade.request();
-    Event.SettingsChanged change =
-        new Event.SettingsChanged(
+    JobEvent.SettingsChanged change =
+        new JobEvent.SettingsChanged(
             "upgrade-" + upgrade.id(),
             job.id(),
             request.who(),

@@ -3,7 +3,8 @@ package io.cairn.coordinator.checkpoint.rules;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
-import io.cairn.coordinator.checkpoint.event.JobHeld;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
+import io.cairn.coordinator.checkpoint.event.OfJob;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -46,14 +47,15 @@ public final class UpgradeSteps {
 
   /** Takes the steps that an accepted event has made possible. */
   static ClusterState after(ClusterState state, Event event) {
-    if (event instanceof Event.OfJob of) {
+    // JobHeld steps the upgrades of all jobs, because logs of level 13 were applied that way.
+    if (event instanceof OfJob of && !(event instanceof JobEvent.JobHeld)) {
       return step(state, state.job(of.job()));
     }
     ClusterState next = state;
     if (event instanceof AgentEvent.AgentLost
         || event instanceof AgentEvent.RegisterAgent
         || event instanceof HealthEvent.TasksEvicted
-        || event instanceof JobHeld) {
+        || event instanceof JobEvent.JobHeld) {
       for (JobState job : state.jobs().values()) {
         next = step(next, next.job(job.id()));
       }
@@ -312,7 +314,7 @@ public final class UpgradeSteps {
             || Slots.lack(state, job, upgrade.request().spec().graph()) != null;
   }
 
-  static Verdict overdue(ClusterState state, Event.UpgradeOverdue event) {
+  static Verdict overdue(ClusterState state, VersionEvent.UpgradeOverdue event) {
     JobState job = state.existing(event.job());
     Upgrade upgrade = job.versions().inProgress();
     if (upgrade == null || state.elapsedMillis() < deadlineElapsedMillis(state, job)) {

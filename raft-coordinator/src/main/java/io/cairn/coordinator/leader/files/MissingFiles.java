@@ -1,5 +1,6 @@
 package io.cairn.coordinator.leader.files;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
@@ -72,7 +73,7 @@ final class MissingFiles {
           losses.ofSegment(job.id(), segment, why);
           missing.add(segment);
         }
-        if (missing.size() == Event.FilesMissing.MAX_SEGMENTS) {
+        if (missing.size() == CheckpointEvent.FilesMissing.MAX_SEGMENTS) {
           break;
         }
       }
@@ -160,6 +161,6 @@ final class MissingFiles {
           job.id(),
           why);
     }
-    return new Event.FilesMissing(job.id(), List.copyOf(missing));
+    return new CheckpointEvent.FilesMissing(job.id(), List.copyOf(missing));
   }
 }

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.leader.files;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent.AdoptedCheckpoint;
 import io.cairn.coordinator.checkpoint.member.CounterFloors;
@@ -186,7 +186,7 @@ public final class NewerCheckpoints {
     stored.handles().forEach(handle -> acks.add(new Ack(acks.size(), handle, SnapshotStats.NONE)));
     return new AdoptedCheckpoint(
         stored.spec(),
-        new Event.AckRun(stored.job(), stored.attempt(), stored.checkpoint(), acks),
+        new CheckpointEvent.AckRun(stored.job(), stored.attempt(), stored.checkpoint(), acks),
         stored.kind(),
         stored.savepoint(),
         stored.requestedWallMillis(),

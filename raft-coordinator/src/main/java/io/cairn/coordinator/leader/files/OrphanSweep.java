@@ -2,6 +2,7 @@ package io.cairn.coordinator.leader.files;
 
 import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.api.SinceLevel;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.rules.OldLogRules;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -55,7 +56,8 @@ public final class OrphanSweep implements AutoCloseable {
   private static final long READ_SECONDS = 10;
 
   /** The first version of the log's format in which missing files can be recorded. */
-  private static final int MISSING_LEVEL = RequiredLevel.ofKind(Event.FilesMissing.class).level();
+  private static final int MISSING_LEVEL =
+      RequiredLevel.ofKind(CheckpointEvent.FilesMissing.class).level();
 
   private static final Logger LOG = LoggerFactory.getLogger(OrphanSweep.class);
 

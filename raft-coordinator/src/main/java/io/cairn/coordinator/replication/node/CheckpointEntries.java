@@ -1,6 +1,8 @@
 package io.cairn.coordinator.replication.node;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import java.util.List;
 
 /**
@@ -13,10 +15,11 @@ final class CheckpointEntries {
   /** Returns whether any of the events advances a checkpoint. */
   static boolean isOne(List<Event> events) {
     for (Event event : events) {
-      if (event instanceof Event.CheckpointRequest
-          || event instanceof Event.Acked
-          || event instanceof Event.MetadataDurable
-          || (event instanceof Event.TaskStatusUpdate update && update.checkpoint().value() > 0)) {
+      if (event instanceof CheckpointEvent.CheckpointRequest
+          || event instanceof CheckpointEvent.Acked
+          || event instanceof CheckpointEvent.MetadataDurable
+          || (event instanceof JobEvent.TaskStatusUpdate update
+              && update.checkpoint().value() > 0)) {
         return true;
       }
     }

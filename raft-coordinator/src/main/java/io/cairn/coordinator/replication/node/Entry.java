@@ -3,7 +3,7 @@ package io.cairn.coordinator.replication.node;
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Status;
 import io.cairn.coordinator.checkpoint.event.Batch;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.replication.Term;
 import java.util.List;
@@ -30,7 +30,7 @@ record Entry(
    * all replicas must apply the same text.
    */
   boolean isAcks() {
-    return batch.events().stream().allMatch(Event.Acked.class::isInstance);
+    return batch.events().stream().allMatch(CheckpointEvent.Acked.class::isInstance);
   }
 
   /**

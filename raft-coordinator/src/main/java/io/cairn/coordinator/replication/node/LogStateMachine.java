@@ -272,7 +272,7 @@ final class LogStateMachine extends StateMachineAdapter {
       opening.add(failing.get());
     }
     if (!applied.current().state().isBootstrapped()) {
-      opening.add(new Event.Bootstrap(UUID.randomUUID().toString()));
+      opening.add(new MemberEvent.Bootstrap(UUID.randomUUID().toString()));
     }
     opening.add(
         explanation.apply(new MemberEvent.LeaderStarted(term, settings.membership().selfId())));

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.replication.node;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
@@ -70,7 +71,7 @@ record Proposal(
     long bytes = 0;
     List<SegmentPath> counted = List.of();
     for (Event event : events) {
-      if (!(event instanceof Event.Acked acked)) {
+      if (!(event instanceof CheckpointEvent.Acked acked)) {
         bytes += EVENT_BYTES;
         continue;
       }

@@ -2,7 +2,9 @@ package io.cairn.coordinator.replication.node;
 
 import io.cairn.coordinator.checkpoint.event.Asked;
 import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -62,12 +64,12 @@ final class Rehearsal {
    * periodic checkpoint.
    */
   static boolean isRare(Event event) {
-    return !(event instanceof Event.Acked
-        || event instanceof Event.TaskStatusUpdate
-        || event instanceof Event.SinkCommitted
-        || event instanceof Event.MetadataDurable
-        || event instanceof Event.FilesDeleted
-        || (event instanceof Event.CheckpointRequest request
+    return !(event instanceof CheckpointEvent.Acked
+        || event instanceof JobEvent.TaskStatusUpdate
+        || event instanceof CheckpointEvent.SinkCommitted
+        || event instanceof CheckpointEvent.MetadataDurable
+        || event instanceof CheckpointEvent.FilesDeleted
+        || (event instanceof CheckpointEvent.CheckpointRequest request
             && request.kind() == CheckpointKind.PERIODIC));
   }
 
@@ -178,7 +180,8 @@ final class Rehearsal {
   private static boolean isCommand(Event event) {
     return event instanceof Asked
         || event instanceof MemberEvent
-        || (event instanceof Event.CheckpointRequest request && !request.requestId().isEmpty())
-        || (event instanceof Event.AbortCheckpoint abort && !abort.requestId().isEmpty());
+        || (event instanceof CheckpointEvent.CheckpointRequest request
+            && !request.requestId().isEmpty())
+        || (event instanceof CheckpointEvent.AbortCheckpoint abort && !abort.requestId().isEmpty());
   }
 }

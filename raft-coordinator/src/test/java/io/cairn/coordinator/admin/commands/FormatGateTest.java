@@ -8,6 +8,7 @@ import io.cairn.admin.answer.Problem;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
@@ -46,13 +47,13 @@ class FormatGateTest {
 
   @BeforeEach
   void found() {
-    replica.applyAsOther(List.of(new Event.Bootstrap("cluster-1")));
+    replica.applyAsOther(List.of(new MemberEvent.Bootstrap("cluster-1")));
   }
 
   private CompletableFuture<Reply> set(Setting... settings) {
     SortedMap<Setting, Long> values = new TreeMap<>();
     List.of(settings).forEach(setting -> values.put(setting, 1L));
-    Event change = new Event.SettingsChanged("r", new JobId(1), "ann", 0, values);
+    Event change = new JobEvent.SettingsChanged("r", new JobId(1), "ann", 0, values);
     return FormatGate.open(replica, change).thenApply(level -> DONE);
   }
 
@@ -101,31 +102,32 @@ class FormatGateTest {
     assertRequires(
         6, "removing an agent", new AgentEvent.AgentRemoved("r", new AgentId("a1"), "ann"));
     var skip = new BadRecordOverride("read", BadRecordOverride.Action.SKIP, 1, "ann");
-    assertRequires(7, "a policy for bad records", new Event.BadRecordsOverridden("r", JOB, skip));
+    assertRequires(
+        7, "a policy for bad records", new JobEvent.BadRecordsOverridden("r", JOB, skip));
   }
 
   @Test
   void aConstantRequiresItsLevel() {
-    assertRequires(1, "", new Event.StopJob("r", JOB, StopMode.SAVEPOINT));
-    assertRequires(5, "taking a stop back", new Event.StopJob("r", JOB, StopMode.CONTINUE));
+    assertRequires(1, "", new JobEvent.StopJob("r", JOB, StopMode.SAVEPOINT));
+    assertRequires(5, "taking a stop back", new JobEvent.StopJob("r", JOB, StopMode.CONTINUE));
   }
 
   @Test
   void aFieldRequiresItsLevelOnlyWhenItIsWritten() {
-    assertRequires(1, "", new Event.SubmitJob("r", PLAIN));
-    assertRequires(5, FIXED, new Event.SubmitJob("r", withFixedSource()));
+    assertRequires(1, "", new JobEvent.SubmitJob("r", PLAIN));
+    assertRequires(5, FIXED, new JobEvent.SubmitJob("r", withFixedSource()));
     Setting timeout = Setting.ALIGNMENT_TIMEOUT_MILLIS;
-    assertRequires(1, "", new Event.SubmitJob("r", with(timeout, timeout.usual())));
-    assertRequires(4, "alignmentTimeoutMillis", new Event.SubmitJob("r", with(timeout, 0)));
+    assertRequires(1, "", new JobEvent.SubmitJob("r", with(timeout, timeout.usual())));
+    assertRequires(4, "alignmentTimeoutMillis", new JobEvent.SubmitJob("r", with(timeout, 0)));
   }
 
   @Test
   void theHighestLevelInAnEventCounts() {
     RestoreWish operator = RestoreWish.continuing(List.of("gone"));
-    assertRequires(5, FIXED, new Event.SubmitJob("r", withFixedSource(), operator));
+    assertRequires(5, FIXED, new JobEvent.SubmitJob("r", withFixedSource(), operator));
     RestoreWish state = RestoreWish.continuing(List.of("read/position"));
     assertRequires(
-        6, "dropping a single state", new Event.SubmitJob("r", withFixedSource(), state));
+        6, "dropping a single state", new JobEvent.SubmitJob("r", withFixedSource(), state));
   }
 
   @Test
@@ -140,9 +142,9 @@ class FormatGateTest {
             new Attempt(1),
             new CounterFloors(1, 1),
             List.of(SnapshotHandle.inline(new byte[] {1}, 1)));
-    assertRequires(1, "", new Event.RestoreJob("r", PLAIN, from));
-    assertRequires(5, FIXED, new Event.RestoreJob("r", withFixedSource(), from));
+    assertRequires(1, "", new JobEvent.RestoreJob("r", PLAIN, from));
+    assertRequires(5, FIXED, new JobEvent.RestoreJob("r", withFixedSource(), from));
     JobSpec goal = with(Setting.OVERHEAD_PERCENT, 2);
-    assertRequires(5, "overheadPercent", new Event.RestoreJob("r", goal, from));
+    assertRequires(5, "overheadPercent", new JobEvent.RestoreJob("r", goal, from));
   }
 }

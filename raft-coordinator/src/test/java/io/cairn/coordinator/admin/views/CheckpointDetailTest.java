@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.coordinator.admin.AdminFixture;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
@@ -84,8 +84,8 @@ class CheckpointDetailTest {
       admin.post("jobs/flights/checkpoints", "{\"requestId\":\"k1\"}");
       admin.replica.applyAsOther(
           List.of(
-              new Event.AbortCheckpoint(job, first, AbortReason.PERSON, "not now"),
-              new Event.FilesDeleted(job, List.of(), List.of(first))));
+              new CheckpointEvent.AbortCheckpoint(job, first, AbortReason.PERSON, "not now"),
+              new CheckpointEvent.FilesDeleted(job, List.of(), List.of(first))));
       JsonNode row = admin.get("jobs/1/checkpoints").json().at("/checkpoints/0");
       assertEquals("ABORTED", row.path("state").asText());
       assertEquals("PERSON: not now", row.path("reason").asText());

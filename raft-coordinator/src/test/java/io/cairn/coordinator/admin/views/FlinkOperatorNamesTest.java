@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.admin.AdminFixture;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.Placement;
@@ -43,7 +43,8 @@ class FlinkOperatorNamesTest {
       admin.replica.applyAsOther(
           List.of(
               new AgentEvent.RegisterAgent(agent, "n", "127.0.0.1", 9, 2, SalvageWait.NONE, "", ""),
-              new Event.StartAttempt(id, Attempt.NONE, CheckpointId.NONE, List.of(place, place))));
+              new JobEvent.StartAttempt(
+                  id, Attempt.NONE, CheckpointId.NONE, List.of(place, place))));
       admin.status(1, 0, TaskPhase.FAILED, 0);
 
       Map.of(

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.admin.AdminFixture;
 import io.cairn.coordinator.admin.SilentGroup;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
@@ -165,7 +165,7 @@ final class FreshAnswersTest {
   private void restart(long job) throws Exception {
     admin.replica.applyAsOther(
         List.of(
-            new Event.TaskStatusUpdate(
+            new JobEvent.TaskStatusUpdate(
                 new JobId(job), new Attempt(1), 0, TaskPhase.FAILED, CheckpointId.NONE, "lost")));
     judge("a task has failed");
     String second =

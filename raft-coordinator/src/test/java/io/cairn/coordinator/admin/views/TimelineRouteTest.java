@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.coordinator.admin.AdminFixture;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
@@ -90,8 +91,8 @@ class TimelineRouteTest {
               .toList();
       admin.replica.applyAsOther(
           List.of(
-              new Event.FilesDeleted(id, List.of(), old),
-              new Event.CheckpointRequest(id, CheckpointKind.PERIODIC, "")));
+              new CheckpointEvent.FilesDeleted(id, List.of(), old),
+              new CheckpointEvent.CheckpointRequest(id, CheckpointKind.PERIODIC, "")));
       admin.complete(job, next, 3);
     }
     JsonNode later = admin.get("jobs/flights/checkpoints/1").json();
@@ -107,7 +108,7 @@ class TimelineRouteTest {
   void aViewerSeesNoValueOfARecord() throws Exception {
     admin.replica.applyAsOther(
         List.of(
-            new Event.TaskStatusUpdate(
+            new JobEvent.TaskStatusUpdate(
                 new JobId(job),
                 new Attempt(1),
                 0,

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.cairn.admin.answer.ReplicaInfo.UnreadableFile;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -36,7 +36,7 @@ class MetadataRepairTest {
     s.ack(1, 0, 1, 2, 3);
     sound = MetadataCodec.encode(s.state, Scenario.JOB, ONE);
     MetadataStamp stamp = MetadataCodec.stampOf(sound);
-    s.apply(new Event.MetadataDurable(Scenario.JOB, ONE, stamp.length(), stamp.crc32c()));
+    s.apply(new CheckpointEvent.MetadataDurable(Scenario.JOB, ONE, stamp.length(), stamp.crc32c()));
   }
 
   private List<UnreadableFile> repair(ClusterState before) throws IOException {

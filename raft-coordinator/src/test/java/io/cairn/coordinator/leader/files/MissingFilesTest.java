@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.admin.answer.ReplicaInfo.UnreadableFile;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
@@ -71,7 +72,7 @@ class MissingFilesTest {
             .find(s.state, StoreListing.read(store), s.state, new FileLosses.Round());
     events.forEach(s::apply);
     assertTrue(events.size() <= 1, "one replaces the other");
-    return events.isEmpty() ? null : ((Event.FilesMissing) events.get(0)).segments();
+    return events.isEmpty() ? null : ((CheckpointEvent.FilesMissing) events.get(0)).segments();
   }
 
   @Test
@@ -125,9 +126,10 @@ class MissingFilesTest {
     slow.ack(1, 0, 1, 2, 3);
     slow.complete(1);
     slow.sinceBatch = 2 * CheckpointDuties.MIN_RETRY_MILLIS;
-    Event request = new Event.CheckpointRequest(Scenario.JOB, CheckpointKind.PERIODIC, "");
+    Event request =
+        new CheckpointEvent.CheckpointRequest(Scenario.JOB, CheckpointKind.PERIODIC, "");
     assertFalse(slow.proposals().contains(request));
-    slow.apply(new Event.FilesMissing(Scenario.JOB, segments));
+    slow.apply(new CheckpointEvent.FilesMissing(Scenario.JOB, segments));
     slow.sinceBatch = 2 * CheckpointDuties.MIN_RETRY_MILLIS;
     assertTrue(slow.proposals().contains(request));
   }

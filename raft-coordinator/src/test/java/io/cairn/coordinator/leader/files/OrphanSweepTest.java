@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -67,7 +69,8 @@ final class OrphanSweepTest {
     write(JOB + "/checkpoints/1/_metadata.pending");
     write(JOB + "/checkpoints/2/_metadata.pending");
     assertEquals(List.of(), paths(plan()), "the reconciler deletes what is ABORTED");
-    s.apply(new Event.FilesDeleted(Scenario.JOB, List.of(), List.of(new CheckpointId(2))));
+    s.apply(
+        new CheckpointEvent.FilesDeleted(Scenario.JOB, List.of(), List.of(new CheckpointId(2))));
     assertEquals(CheckpointStatus.DISCARDED, status(2));
     OrphanPlan plan = plan();
     assertEquals(List.of(JOB + "/checkpoints/2"), paths(plan));
@@ -120,9 +123,9 @@ final class OrphanSweepTest {
   @Test
   void aRunDeletesThePlanAndNothingElse() throws Exception {
     InMemoryReplicatedState replica = new InMemoryReplicatedState();
-    replica.applyAsOther(List.of(new Event.Bootstrap("cluster-1")));
+    replica.applyAsOther(List.of(new MemberEvent.Bootstrap("cluster-1")));
     replica.applyAsOther(
-        List.of(new Event.SubmitJob("r1", Scenario.spec(Scenario.policy(1000, 60_000)))));
+        List.of(new JobEvent.SubmitJob("r1", Scenario.spec(Scenario.policy(1000, 60_000)))));
     replica.takeLeadership();
     write(segment("1-1-a0-unknown"));
     try (OrphanSweep sweep = new OrphanSweep(replica, store)) {
@@ -186,7 +189,7 @@ final class OrphanSweepTest {
   private static void abort(Scenario scenario, long checkpoint) {
     scenario.elapse(60_000);
     scenario.apply(
-        new Event.AbortCheckpoint(
+        new CheckpointEvent.AbortCheckpoint(
             Scenario.JOB,
             new CheckpointId(checkpoint),
             AbortReason.TIMEOUT,

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.Placement;
@@ -43,7 +45,8 @@ class StoreClaimTest {
 
   @BeforeEach
   void lead() {
-    replica.applyAsOther(List.of(new Event.Bootstrap("ours"), Samples.register("a1", "n", 4)));
+    replica.applyAsOther(
+        List.of(new MemberEvent.Bootstrap("ours"), Samples.register("a1", "n", 4)));
     replica.takeLeadership();
   }
 
@@ -52,7 +55,7 @@ class StoreClaimTest {
     Placement place = new Placement(new AgentId("a1"), new Incarnation(1));
     for (int job = 1; job <= 2; job++) {
       accept(
-          new Event.SubmitJob("submit" + job, Samples.sourceOnly("job" + job)),
+          new JobEvent.SubmitJob("submit" + job, Samples.sourceOnly("job" + job)),
           Samples.start(job, 0, 0, 1, place),
           Samples.status(job, 1, 0, TaskPhase.RUNNING, 0));
       for (int id = 1; id <= 5; id++) {

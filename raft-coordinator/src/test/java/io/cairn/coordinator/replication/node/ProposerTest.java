@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.error.RaftError;
 import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
@@ -39,7 +41,7 @@ import org.junit.jupiter.api.Test;
 
 class ProposerTest {
   private static final Term TERM = new Term(3);
-  private static final Event EVENT = new Event.Bootstrap("x");
+  private static final Event EVENT = new MemberEvent.Bootstrap("x");
 
   private record Appended(Batch batch, Entry entry) {
     void succeed() {
@@ -156,7 +158,7 @@ class ProposerTest {
     int count = 200;
     for (int task = 0; task < count; task++) {
       Event ack =
-          new Event.CheckpointComplete(
+          new CheckpointEvent.CheckpointComplete(
               new JobId(1), new Attempt(1), task, new CheckpointId(1), handle, SnapshotStats.NONE);
       assertFalse(proposer.propose(TERM, List.of(ack)).isDone());
     }

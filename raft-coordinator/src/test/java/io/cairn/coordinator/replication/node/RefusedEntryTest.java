@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -77,8 +78,8 @@ class RefusedEntryTest {
     List<Outcome> outcomes =
         propose(
             Samples.register("a1", "n", 4),
-            new Event.SubmitJob("one", Samples.sourceOnly("one")),
-            new Event.SubmitJob("two", Samples.sourceOnly("two")),
+            new JobEvent.SubmitJob("one", Samples.sourceOnly("one")),
+            new JobEvent.SubmitJob("two", Samples.sourceOnly("two")),
             Samples.start(1, 0, 0, 1, place),
             Samples.start(2, 0, 0, 1, place),
             Samples.status(1, 1, 0, TaskPhase.RUNNING, 0),

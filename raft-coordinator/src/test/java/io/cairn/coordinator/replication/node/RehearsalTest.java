@@ -11,6 +11,8 @@ import com.alipay.sofa.jraft.error.RaftError;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Step;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
@@ -53,12 +55,12 @@ class RehearsalTest {
   private ClusterState state = ClusterState.empty();
 
   private static Event submit(String name) {
-    return new Event.SubmitJob(name, Samples.sourceOnly(name));
+    return new JobEvent.SubmitJob(name, Samples.sourceOnly(name));
   }
 
   @BeforeEach
   void lead() {
-    proposer.begin(TERM, List.of(new Event.Bootstrap("k")));
+    proposer.begin(TERM, List.of(new MemberEvent.Bootstrap("k")));
     assertTrue(proposer.appendNow());
     commitAll();
     assertTrue(proposer.ready(TERM));
@@ -147,8 +149,8 @@ class RehearsalTest {
 
   @Test
   void aRescaleIsRefusedWithTheEventsThatAreProposedWithIt() {
-    bug = (now, event) -> event instanceof Event.RescaleJob;
-    Event rescale = new Event.RescaleJob("r", new JobId(1), 2, new TreeMap<>(), "autoscaler");
+    bug = (now, event) -> event instanceof JobEvent.RescaleJob;
+    Event rescale = new JobEvent.RescaleJob("r", new JobId(1), 2, new TreeMap<>(), "autoscaler");
 
     assertRefused(append(FIRST, rescale));
 

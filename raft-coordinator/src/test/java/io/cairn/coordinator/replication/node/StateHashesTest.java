@@ -8,6 +8,8 @@ import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.Step;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.JobId;
@@ -52,8 +54,8 @@ class StateHashesTest {
 
   @Test
   void theHashWithoutTextsIsKeptBesideTheOneWithTexts() {
-    Event refused = new Event.StopJob("r1", new JobId(7), StopMode.CANCEL);
-    Batch batch = new Batch(1, 0, List.of(new Event.Bootstrap("k1"), refused));
+    Event refused = new JobEvent.StopJob("r1", new JobId(7), StopMode.CANCEL);
+    Batch batch = new Batch(1, 0, List.of(new MemberEvent.Bootstrap("k1"), refused));
     ClusterState state = StateMachine.apply(ClusterState.empty(), batch).next();
     assertNotEquals(state.stateHash(), state.hash(false));
 
