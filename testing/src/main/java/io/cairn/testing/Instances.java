@@ -200,7 +200,7 @@ final class Instances<C extends TaskCode> {
     Files.createDirectories(target);
     for (int instance = 0; instance < codes.size(); instance++) {
       codes.get(instance).prepare(checkpointId);
-      contexts.get(instance).keepLists();
+      contexts.get(instance).states().keepLists();
       var unused = stores.get(instance).snapshotLocal(target.resolve(Integer.toString(instance)));
     }
   }

@@ -134,7 +134,7 @@ public final class DeclaredState implements Closeable {
       keySchema = keyed.keyBy().serializer().schema();
     }
     Map<String, Serializer<?>> lists = new TreeMap<>();
-    for (var state : context.serializers().entrySet()) {
+    for (var state : context.states().serializers().entrySet()) {
       found.search(state.getValue());
       if (state.getKey().startsWith(OperatorStateNames.LIST)) {
         String name = state.getKey().substring(OperatorStateNames.LIST.length());

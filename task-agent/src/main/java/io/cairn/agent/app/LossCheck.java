@@ -129,7 +129,7 @@ final class LossCheck {
     inFlight(first, found)
         .ifPresent(records -> losses.add(new Loss(records, change.getTakesCut())));
     TaskStateFile.Entry declared = outline.operatorState().get(OperatorStateNames.TIMERS);
-    for (KeyTimers timers : opened.allTimers()) {
+    for (KeyTimers timers : opened.clocks().allTimers()) {
       List<String> lost =
           found.timersIn(timers.state()).stream()
               .filter(DeclaredTimers.lacking(declared == null ? null : declared.elements(), timers))
@@ -146,7 +146,7 @@ final class LossCheck {
     boolean wroteFiles =
         OperatorStateNames.listsIn(opened.store().operatorState())
             .contains(UnfinishedWork.FILE_SINK);
-    return opened.serializers().containsKey(InheritedStates.OUTBOX)
+    return opened.states().serializers().containsKey(InheritedStates.OUTBOX)
         || (wroteFiles
             && opened.findings().all().stream()
                 .anyMatch(one -> one.kind() == CheckFinding.Kind.WRITES_AT_ONCE));

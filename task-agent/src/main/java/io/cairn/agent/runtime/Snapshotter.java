@@ -74,7 +74,7 @@ final class Snapshotter implements TaskSnapshots {
   @Override
   public void begin(long checkpointId, Alignment alignment, CompletableFuture<Void> outside)
       throws Exception {
-    context.keepLists();
+    context.states().keepLists();
     Optional<PendingSnapshot> begun = begin(checkpointId);
     if (begun.isPresent()) {
       StateMetrics metrics = store.metrics();

@@ -31,7 +31,7 @@ public final class DeclaredTimers {
     OperatorStateStore state = context.store().operatorState();
     List<byte[]> stored = state.getList(OperatorStateNames.TIMERS);
     List<byte[]> declared = new ArrayList<>();
-    for (KeyTimers timers : context.allTimers()) {
+    for (KeyTimers timers : context.clocks().allTimers()) {
       boolean searches =
           stored == null
               ? inherited.checked() || inherited.mayLose(context.operatorId())

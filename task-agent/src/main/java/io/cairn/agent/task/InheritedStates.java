@@ -162,13 +162,13 @@ public record InheritedStates(
       return List.of();
     }
     String operator = context.operatorId();
-    SortedSet<String> lists = context.undeclaredLists();
+    SortedSet<String> lists = context.states().undeclaredLists();
     List<byte[]> calls = context.store().operatorState().getList(OperatorStateNames.OPEN_CALLS);
     boolean abandonsCalls =
         calls != null
             && !calls.isEmpty()
-            && !context.serializers().containsKey(OperatorStateNames.OPEN_CALLS);
-    if (context.hasNewLists() || abandonsCalls) {
+            && !context.states().serializers().containsKey(OperatorStateNames.OPEN_CALLS);
+    if (context.states().hasNewLists() || abandonsCalls) {
       refuse(context, lists);
     }
     String kept =

@@ -77,12 +77,12 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
 
   @Override
   public void open() throws Exception {
-    context.declareKeys(keySerializer);
+    context.states().declareKeys(keySerializer);
     operator.open(context);
     context.seal();
-    timers = context.keyTimers();
-    eventTimers = context.keyEventTimers();
-    clock = context.taskClock();
+    timers = context.clocks().keyTimers();
+    eventTimers = context.clocks().keyEventTimers();
+    clock = context.clocks().taskClock();
     if (eventTimers != null || clock != null) {
       times = GroupTimes.restore(context.store().operatorState(), context.keyGroups());
     }
@@ -146,7 +146,7 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
     if (rewinds && times != null) {
       rewinds = false;
       long limit = FutureTimestamps.limitAt(millis, maxAheadMillis);
-      times.rewind(limit, millis, context.windowLength());
+      times.rewind(limit, millis, context.clocks().windowLength());
       context.parameters().rewound(times);
     }
   }
@@ -255,7 +255,7 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
     // A window operator relies on all due timers having fired before the end of its input. For
     // other operators the due timers are not fired here, because a timer that keeps setting itself
     // to a past time would keep the job from ending.
-    boolean hasWindows = !context.windowLength().isZero();
+    boolean hasWindows = !context.clocks().windowLength().isZero();
     while (hasWindows && timers != null && timers.nextAtMillis() <= wallMillis) {
       fireTimers(wallMillis);
     }
@@ -279,7 +279,7 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
 
   private void forEach(String stateName, Keys.Visitor<K> visitor) throws Exception {
     KeyedStateStore store = context.store();
-    context.checkDeclared(stateName);
+    context.states().checkDeclared(stateName);
     try {
       store.forEachKey(
           stateName,

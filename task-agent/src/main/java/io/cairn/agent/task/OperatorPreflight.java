@@ -83,12 +83,12 @@ public final class OperatorPreflight
   private void refuseOtherSinksState(Sink<?> code) {
     SortedSet<String> foreign = new TreeSet<>();
     Predicate<String> ofFiles = list -> list.startsWith(FILE_SINK_LISTS);
-    if (context.serializers().containsKey(InheritedStates.OUTBOX)) {
-      foreign.addAll(context.undeclaredLists().stream().filter(ofFiles).toList());
+    if (context.states().serializers().containsKey(InheritedStates.OUTBOX)) {
+      foreign.addAll(context.states().undeclaredLists().stream().filter(ofFiles).toList());
     } else if (code instanceof TransactionalFileSink<?>) {
       foreign.addAll(context.undeclaredStates());
-      if (context.undeclaredLists().stream().noneMatch(ofFiles)) {
-        foreign.addAll(context.undeclaredLists());
+      if (context.states().undeclaredLists().stream().noneMatch(ofFiles)) {
+        foreign.addAll(context.states().undeclaredLists());
       }
     } else if (code.writesAtOnce() && code instanceof Preflight) {
       foreign.addAll(context.undeclaredStates());
@@ -111,7 +111,7 @@ public final class OperatorPreflight
   public <K, T, R> Callable<Passed> keyed(OperatorCode.OfKeyed<K, T, R> code) {
     return () -> {
       KeyedOperator<K, T, R> operator = code.code().get();
-      context.declareKeys(code.keyBy().serializer());
+      context.states().declareKeys(code.keyBy().serializer());
       return opened(() -> operator.open(context), operator::close);
     };
   }

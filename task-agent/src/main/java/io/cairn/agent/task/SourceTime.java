@@ -85,7 +85,7 @@ public final class SourceTime<T> {
             context.store().operatorState(),
             context.metrics().counter("future_records"),
             context.formatLevel());
-    context.useWatermarks(time);
+    context.clocks().useWatermarks(time);
     code.useWatermarks(time);
     output.useWatermarks(time);
   }

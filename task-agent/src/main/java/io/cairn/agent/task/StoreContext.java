@@ -1,12 +1,9 @@
 package io.cairn.agent.task;
 
 import io.cairn.agent.task.exchange.KeyAddress;
-import io.cairn.agent.task.time.KeyTimers;
-import io.cairn.agent.task.time.TaskClock;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.CheckFinding;
 import io.cairn.api.DeadLetter;
-import io.cairn.api.DescribedSerializer;
 import io.cairn.api.EventClock;
 import io.cairn.api.EventTime;
 import io.cairn.api.InputSplit;
@@ -29,51 +26,31 @@ import io.cairn.api.ValueState;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
 import io.cairn.storage.entries.OperatorStateNames;
-import io.cairn.storage.state.IncompatibleStateException;
 import io.cairn.storage.state.KeyedStateStore;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The context that user code receives when it is opened. It describes the task, and creates the
- * code's states and timers in the task's state store.
+ * The context that user code receives when it is opened. It describes the task. {@link
+ * StateDeclarations} creates the code's states, and {@link TaskClocks} its timers.
  */
 public final class StoreContext implements KeyedContext {
-  private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");
-
   private final TaskIdentity identity;
   private final KeyedStateStore store;
   private final Map<String, String> hadoopSettings;
   private final TaskMetrics metrics;
-  private final Set<String> declared = new HashSet<>();
-  private final Map<String, HeldList<?>> lists = new TreeMap<>();
-  private final Map<String, List<Serializer<?>>> serializers = new TreeMap<>();
   private final Findings findings;
   private final TaskParameters parameters;
   private final RecordTimestamp recordTimestamp = new RecordTimestamp();
-  private @Nullable KeyTimers timers;
-  private @Nullable KeyTimers eventTimers;
-  private @Nullable SourceTime<?> sourceTime;
-  private @Nullable TaskClock eventClock;
-  private Duration windowLength = Duration.ZERO;
+  private final StateDeclarations states;
+  private final TaskClocks clocks;
   private long wallMillis;
-  private boolean sealed;
 
   /** Creates the context of one task, in which no state is declared yet. */
   public StoreContext(
@@ -87,7 +64,10 @@ public final class StoreContext implements KeyedContext {
     this.metrics = metrics;
     this.findings = new Findings(identity.node().id(), identity.spec().inherited());
     store.follow(findings.schemaRules(identity));
-    this.parameters = new TaskParameters(identity, store, () -> openEventTimers().nextAtMillis());
+    this.clocks = new TaskClocks(identity, store);
+    this.parameters =
+        new TaskParameters(identity, store, () -> clocks.openEventTimers().nextAtMillis());
+    this.states = new StateDeclarations(identity, store, findings, parameters);
   }
 
   @Override
@@ -133,11 +113,14 @@ public final class StoreContext implements KeyedContext {
                     node.id(), ((OperatorCode.OfSink<DeadLetter>) node.code()).code()));
   }
 
-  /**
-   * Returns the serializers of each state that was declared, by the name under which it is kept.
-   */
-  public Map<String, List<Serializer<?>>> serializers() {
-    return Collections.unmodifiableMap(serializers);
+  /** Returns the states that the code has declared. */
+  public StateDeclarations states() {
+    return states;
+  }
+
+  /** Returns the clocks and timers that the code has asked for. */
+  public TaskClocks clocks() {
+    return clocks;
   }
 
   /** Returns the store that holds the task's state. */
@@ -150,39 +133,30 @@ public final class StoreContext implements KeyedContext {
    * been opened.
    */
   void seal() {
-    sealed = true;
-  }
-
-  void checkDeclared(String name) {
-    if (!declared.contains(name)) {
-      throw new IllegalArgumentException("no state '" + name + "' was declared: " + declared);
-    }
+    states.seal();
+    clocks.seal();
   }
 
   @Override
   public <V> ValueState<V> value(String name, Serializer<V> serializer) {
-    declare(name, serializer);
-    return opened(name, () -> store.value(name, serializer));
+    return states.value(name, serializer);
   }
 
   @Override
   public <V> ListState<V> list(String name, Serializer<V> serializer) {
-    declare(name, serializer);
-    return opened(name, () -> store.list(name, serializer));
+    return states.list(name, serializer);
   }
 
   @Override
   public <M, V> MapState<M, V> map(
       String name, Serializer<M> keySerializer, Serializer<V> serializer) {
-    declare(name, keySerializer, serializer);
-    return opened(name, () -> store.map(name, keySerializer, serializer));
+    return states.map(name, keySerializer, serializer);
   }
 
   @Override
   public <M, V> SpanState<M, V> spans(
       String name, Serializer<M> keySerializer, Serializer<V> serializer) {
-    declare(name, keySerializer, serializer);
-    return opened(name, () -> store.spans(name, keySerializer, serializer));
+    return states.spans(name, keySerializer, serializer);
   }
 
   @Override
@@ -198,160 +172,47 @@ public final class StoreContext implements KeyedContext {
 
   @Override
   public EventClock eventClock() {
-    requireWatermarks("operator '%s' uses event time");
-    if (eventClock == null) {
-      if (sealed) {
-        throw new IllegalStateException("the event-time clock must be requested in open()");
-      }
-      eventClock = new TaskClock();
-    }
-    return eventClock;
-  }
-
-  /** Returns the event-time clock, or null if the user code has not asked for it. */
-  @Nullable TaskClock taskClock() {
-    return eventClock;
-  }
-
-  private void requireWatermarks(String what) {
-    if (!identity.node().traits().isTimed()) {
-      throw new IllegalStateException(
-          what.formatted(operatorId())
-              + ", but its input has no watermarks: call withWatermarks on the source's stream");
-    }
-  }
-
-  /**
-   * Opens a state, and adds advice to the error if the stored state is incompatible. Without the
-   * advice, users might rename the state, and so lose its data.
-   */
-  private <S> S opened(String name, Supplier<S> open) {
-    try {
-      return open.get();
-    } catch (IncompatibleStateException e) {
-      throw e.advising(
-          "use the old type, or begin without this state: --drop-state "
-              + operatorId()
-              + "/"
-              + name);
-    }
-  }
-
-  /** Declares the schema of the keys, and throws if the stored keys are incompatible with it. */
-  void declareKeys(Serializer<?> keys) {
-    try {
-      store.declareKeys(DescribedSerializer.typeOf(keys));
-    } catch (IncompatibleStateException e) {
-      throw e.advising(
-          "use the old type, or begin without the operator's state: --drop-state " + operatorId());
-    }
+    return clocks.eventClock();
   }
 
   /** Returns the names of the stored keyed states that the code has not declared. */
   SortedSet<String> undeclaredStates() {
-    SortedSet<String> undeclared = new TreeSet<>(store.storedStates());
-    undeclared.removeAll(declared);
-    undeclared.remove(TaskParameters.CHANGED);
-    allTimers().forEach(of -> undeclared.removeIf(of::isOwn));
+    SortedSet<String> undeclared = states.undeclaredKeyed();
+    clocks.allTimers().forEach(of -> undeclared.removeIf(of::isOwn));
     return undeclared;
-  }
-
-  /** Returns the timers of those clocks that the code has asked for. */
-  public List<KeyTimers> allTimers() {
-    return Stream.of(timers, eventTimers).filter(Objects::nonNull).toList();
-  }
-
-  /** Returns the names of the stored operator state lists that the code has not declared. */
-  SortedSet<String> undeclaredLists() {
-    SortedSet<String> undeclared = OperatorStateNames.listsIn(store.operatorState());
-    undeclared.removeAll(lists.keySet());
-    return undeclared;
-  }
-
-  /** Returns whether the code has declared a list that is not in the restored state. */
-  boolean hasNewLists() {
-    return !OperatorStateNames.listsIn(store.operatorState()).containsAll(lists.keySet());
   }
 
   @Override
   public <V> OperatorState<V> operatorState(
       String name, Serializer<V> serializer, OperatorState.Redistribution sharing) {
-    checkName(name);
-    if (lists.containsKey(name)) {
-      throw new IllegalArgumentException("list '" + name + "' is declared twice");
-    }
-    parameters.declareList(name, sharing);
-    String stored = OperatorStateNames.LIST + name;
-    var rules = findings.schemaRules(identity);
-    var state = store.operatorState();
-    HeldList<V> list = opened(name, () -> HeldList.open(stored, serializer, sharing, state, rules));
-    lists.put(name, list);
-    serializers.put(stored, List.of(serializer));
-    return list;
+    return states.operatorState(name, serializer, sharing);
   }
 
   @Override
   public TaskBlocks blocks(String name, String schema) {
-    declare(name);
-    return opened(name, () -> store.blocks(name, schema));
-  }
-
-  /**
-   * Writes the declared lists and the parameters into the operator state store, before a snapshot.
-   */
-  public void keepLists() throws IOException {
-    for (HeldList<?> list : lists.values()) {
-      list.keep();
-    }
-    parameters.keep();
+    return states.blocks(name, schema);
   }
 
   @Override
   public Timers timers() {
-    return openTimers().unnamed();
+    return clocks.openTimers().unnamed();
   }
 
   @Override
   public Timer timer(String name) {
-    checkName(name);
-    return openTimers().named(name);
-  }
-
-  private KeyTimers openTimers() {
-    if (timers == null) {
-      if (sealed) {
-        throw new IllegalStateException("timers must be requested in open()");
-      }
-      timers = new KeyTimers(store, identity.spec().formatLevel());
-    }
-    return timers;
+    StateDeclarations.checkName(name);
+    return clocks.openTimers().named(name);
   }
 
   @Override
   public Timer eventTimer(String name) {
-    checkName(name);
-    return openEventTimers().named(name);
+    StateDeclarations.checkName(name);
+    return clocks.openEventTimers().named(name);
   }
 
   @Override
   public Timers eventTimers() {
-    return openEventTimers().unnamed();
-  }
-
-  private KeyTimers openEventTimers() {
-    requireWatermarks("operator '%s' uses event-time timers");
-    if (eventTimers == null) {
-      if (sealed) {
-        throw new IllegalStateException("timers must be requested in open()");
-      }
-      eventTimers = new KeyTimers(store);
-    }
-    return eventTimers;
-  }
-
-  /** Returns the event-time timers, or null if the user code has not asked for them. */
-  @Nullable KeyTimers keyEventTimers() {
-    return eventTimers;
+    return clocks.openEventTimers().unnamed();
   }
 
   /** Returns this source's timestamp and watermark settings, or empty if it has no event time. */
@@ -365,12 +226,7 @@ public final class StoreContext implements KeyedContext {
 
   @Override
   public void declareWindowLength(Duration length) {
-    windowLength = length.compareTo(windowLength) > 0 ? length : windowLength;
-  }
-
-  /** Returns the longest window length that the user code has declared. */
-  Duration windowLength() {
-    return windowLength;
+    clocks.declareWindowLength(length);
   }
 
   @Override
@@ -383,19 +239,9 @@ public final class StoreContext implements KeyedContext {
     return Optional.ofNullable(identity.spec().badRecords().get(operatorId()));
   }
 
-  /** Sets the watermark generator of a source task, which {@link #inputSplit} then uses. */
-  void useWatermarks(SourceTime<?> ofSource) {
-    sourceTime = ofSource;
-  }
-
   @Override
   public InputSplit inputSplit(String id) {
-    return sourceTime == null ? InputSplit.untimed() : sourceTime.split(id);
-  }
-
-  /** Returns the processing-time timers, or null if the user code has not asked for them. */
-  @Nullable KeyTimers keyTimers() {
-    return timers;
+    return clocks.inputSplit(id);
   }
 
   @Override
@@ -463,24 +309,6 @@ public final class StoreContext implements KeyedContext {
   @Override
   public BlobStore openBlobStore(URI root) throws IOException {
     return BlobStores.open(root, hadoopSettings);
-  }
-
-  private static void checkName(String name) {
-    if (!NAME.matcher(name).matches()) {
-      throw new IllegalArgumentException("state name '" + name + "' must match " + NAME);
-    }
-  }
-
-  private void declare(String name, Serializer<?>... used) {
-    if (sealed) {
-      throw new IllegalStateException("state '" + name + "' is declared after open()");
-    }
-    checkName(name);
-    if (!declared.add(name)) {
-      throw new IllegalArgumentException("state '" + name + "' is declared twice");
-    }
-    parameters.checkDeclared(name);
-    serializers.put(name, List.of(used));
   }
 
   @Override
