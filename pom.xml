@@ -26,8 +26,8 @@
     <module>libraries/test-servers</module>
     <module>storage</module>
     <module>libraries/state-reader</module>
-    <module>admin/api</module>
-    <module>admin/dashboard</module>
+    <module>libraries/admin-api</module>
+    <module>libraries/dashboard</module>
     <module>raft-coordinator</module>
     <module>task-agent</module>
     <module>testing</module>

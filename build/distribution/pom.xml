@@ -223,7 +223,7 @@
                 <with-sources id="cairn-formats" module="connectors/formats"/>
                 <with-sources id="cairn-kafka" module="connectors/kafka"/>
                 <with-sources id="cairn-jdbc" module="connectors/jdbc"/>
-                <with-sources id="cairn-admin-api" module="admin/api"/>
+                <with-sources id="cairn-admin-api" module="libraries/admin-api"/>
                 <with-sources id="cairn-connect" module="connectors/connect"/>
                 <with-jar id="cairn-flink" module="flink/runner"/>
                 <with-jar id="cairn-flink-1.20" module="flink/runner-1.20"/>

@@ -33,12 +33,12 @@ import org.junit.jupiter.api.Test;
 class TypedAnswersTest {
   private static final Path ROOT = Path.of("..");
   private static final String CLI_TESTS = "admin/cli/src/test/java/io/cairn/cli/";
-  private static final String RECORDS = "admin/api/src/main/java/io/cairn/admin/answer/";
+  private static final String RECORDS = "libraries/admin-api/src/main/java/io/cairn/admin/answer/";
 
   /** The beginnings of the paths to which the rule does not apply, each with the reason. */
   private static final Map<String, String> EXEMPT =
       Map.ofEntries(
-          Map.entry("admin/api/", "the client"),
+          Map.entry("libraries/admin-api/", "the client"),
           Map.entry(
               "raft-coordinator/src/test/java/io/cairn/coordinator/admin/",
               "the tests of the API's own format"),

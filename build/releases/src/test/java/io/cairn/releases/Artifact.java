@@ -19,8 +19,7 @@ import java.util.stream.Stream;
  */
 record Artifact(String module, List<String> packages) {
   /** The artifacts that are not named after their directories. */
-  private static final Map<String, String> OTHER_NAMES =
-      Map.of("flink/runner", "cairn-flink", "admin/api", "cairn-admin-api");
+  private static final Map<String, String> OTHER_NAMES = Map.of("flink/runner", "cairn-flink");
 
   static final List<Artifact> ALL =
       List.of(
@@ -31,7 +30,7 @@ record Artifact(String module, List<String> packages) {
           of("connectors/jdbc", "io.cairn.jdbc"),
           of("connectors/connect", "io.cairn.connect"),
           of("flink/runner", "io.cairn.flink"),
-          of("admin/api", "io.cairn.admin"),
+          of("libraries/admin-api", "io.cairn.admin"),
           of("storage", "io.cairn.storage.blob"),
           of("testing", "io.cairn.local", "io.cairn.testing", "io.cairn.trial"));
 
