@@ -58,24 +58,25 @@
     <project.build.outputTimestamp>2026-12-31T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Dependencies -->
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <!-- What Jackson is built with. -->
     <avro.version>1.11.5</avro.version>
     <bolt.version>1.6.12</bolt.version>
-    <byte-buddy.version>1.18.14</byte-buddy.version>
+    <byte-buddy.version>1.18.17</byte-buddy.version>
     <error-prone-annotations.version>2.50.0</error-prone-annotations.version>
     <duckdb.version>1.4.4.0</duckdb.version>
-    <fabric8.version>7.4.0</fabric8.version>
+    <fabric8.version>7.4.1</fabric8.version>
     <!-- The newest version that Cairn supports. The module flink/runner compiles against it. -->
     <flink.version>2.3.0</flink.version>
     <guava.version>33.8.0-jre</guava.version>
     <hadoop.version>3.5.0</hadoop.version>
+    <!-- Later versions of s3-transfer-manager and sts do not resolve. -->
     <awssdk.version>2.59.7</awssdk.version>
     <jackson.version>2.22.4</jackson.version>
     <!-- That of 2.22.4 does not resolve. -->
-    <jackson-avro.version>2.22.0</jackson-avro.version>
+    <jackson-avro.version>2.22.1</jackson-avro.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <jetty.version>12.0.41</jetty.version>
+    <jetty.version>12.0.42</jetty.version>
     <h2.version>2.4.240</h2.version>
     <jmh.version>1.37</jmh.version>
     <jna.version>5.19.1</jna.version>
@@ -83,9 +84,9 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <lit-html.version>3.3.1</lit-html.version>
-    <json-schema-validator.version>1.5.8</json-schema-validator.version>
+    <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <kafka.version>4.4.0</kafka.version>
-    <logback.version>1.6.8</logback.version>
+    <logback.version>1.6.10</logback.version>
     <logstash-encoder.version>8.1</logstash-encoder.version>
     <mariadb.version>3.5.11</mariadb.version>
     <micrometer.version>1.15.12</micrometer.version>
@@ -95,12 +96,12 @@
     <parquet.version>1.16.0</parquet.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>3.25.9</protobuf.version>
-    <postgresql.version>42.7.8</postgresql.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <record-builder.version>47</record-builder.version>
     <!-- jraft's log and our state share one version in a JVM. -->
     <rocksdb.version>10.10.1.1</rocksdb.version>
     <selenium.version>4.35.0</selenium.version>
-    <slf4j.version>2.0.18</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <!-- The newest need Java 21. It does not know private fields of classes. -->
@@ -335,7 +336,7 @@
       <dependency>
         <groupId>com.lmax</groupId>
         <artifactId>disruptor</artifactId>
-        <version>3.3.7</version>
+        <version>3.3.11</version>
       </dependency>
       <dependency>
         <groupId>commons-io</groupId>
@@ -350,7 +351,7 @@
       <dependency>
         <groupId>org.jctools</groupId>
         <artifactId>jctools-core</artifactId>
-        <version>2.1.1</version>
+        <version>2.1.2</version>
       </dependency>
       <dependency>
         <groupId>org.ow2.asm</groupId>
@@ -384,19 +385,19 @@
         <!-- Of Hadoop and Parquet both. -->
         <groupId>org.xerial.snappy</groupId>
         <artifactId>snappy-java</artifactId>
-        <version>1.1.10.7</version>
+        <version>1.1.10.12</version>
       </dependency>
       <dependency>
         <!-- Of Hadoop and Parquet both. -->
         <groupId>com.github.luben</groupId>
         <artifactId>zstd-jni</artifactId>
-        <version>1.5.7-3</version>
+        <version>1.5.7-28</version>
       </dependency>
       <dependency>
         <!-- What Parquet reads LZ4 with. -->
         <groupId>io.airlift</groupId>
         <artifactId>aircompressor</artifactId>
-        <version>2.0.2</version>
+        <version>2.0.3</version>
       </dependency>
       <dependency>
         <groupId>org.brotli</groupId>
@@ -552,9 +553,80 @@
         <version>4.2.40</version>
       </dependency>
       <dependency>
+        <!-- Of its codecs, Cairn uses HTTP and the client for S3 uses HTTP/2. Jobs bring their own Netty. -->
         <groupId>io.netty</groupId>
         <artifactId>netty-all</artifactId>
         <version>${netty.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-dns</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-haproxy</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-memcache</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-mqtt</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-redis</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-smtp</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-socks</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-stomp</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-xml</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-handler-proxy</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-handler-ssl-ocsp</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-resolver-dns</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-resolver-dns-classes-macos</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-resolver-dns-native-macos</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-transport-rxtx</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-transport-sctp</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-transport-udt</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>net.bytebuddy</groupId>
@@ -749,7 +821,7 @@
       <dependency>
         <groupId>commons-codec</groupId>
         <artifactId>commons-codec</artifactId>
-        <version>1.17.1</version>
+        <version>1.17.2</version>
       </dependency>
       <dependency>
         <groupId>org.apache.hadoop</groupId>
@@ -1075,6 +1147,7 @@
                     <exclude>ch.qos.logback:logback-core:(,1.5.25)</exclude> <!-- CVE-2026-1225 -->
                     <exclude>com.google.protobuf:protobuf-java:(,3.21.7)</exclude> <!-- CVE-2022-3510 -->
                     <exclude>com.fasterxml.jackson.core:jackson-databind:(,2.13.4)</exclude> <!-- CVE-2022-42004 -->
+                    <exclude>io.airlift:aircompressor:(,2.0.3)</exclude> <!-- CVE-2025-67721 -->
                   </excludes>
                 </bannedDependencies>
               </rules>
