@@ -103,6 +103,26 @@ class UndeclaredTimersTest {
     }
   }
 
+  /**
+   * The golden files hold the first version of the list of declared names, and are never made
+   * again. They are the result of {@code savedAfter("timeout", "reminder", "late")}. Only that list
+   * tells that "reminder" was declared, and "late" was not.
+   */
+  @Test
+  void theDeclaredNamesOfVersion1AreRead() throws Exception {
+    Path golden = Path.of("src/test/resources/golden/timer-names-v1");
+    try (var run = declaring("timeout")) {
+      String refusal = assertThrows(Exception.class, () -> run.restore(golden)).getMessage();
+      assertTrue(refusal.contains("the timers 'reminder', which"), refusal);
+    }
+    try (var run = declaring("timeout", "reminder")) {
+      run.restore(golden);
+      run.advanceTo(2_000);
+      assertEquals(
+          List.of("late", "reminder", "timeout"), run.emitted().stream().sorted().toList());
+    }
+  }
+
   @Test
   void aPipelineThatFailsAfterItsUpgradeDoesNotGetTheTimerBack() throws Exception {
     try (var run = StreamRun.of(String.class, pipeline("timeout", "reminder"))) {
