@@ -22,7 +22,10 @@ class RandomChangesTest {
   @Test
   void everyRecordArrivesOnceUnlessTheUserHasAgreedToSomethingElse() throws Exception {
     int seeds = Integer.getInteger("cairn.seeds", Boolean.getBoolean("cairn.full") ? 2_000 : 30);
-    assertEquals(List.of(), VirtualTime.run(Map.of(), Long.getLong("cairn.seed", 1), seeds, 1));
+    assertEquals(
+        List.of(),
+        VirtualTime.run(
+            Map.of(), Long.getLong("cairn.seed", Long.getLong("cairn.firstSeed", 1)), seeds, 1));
   }
 
   @Test

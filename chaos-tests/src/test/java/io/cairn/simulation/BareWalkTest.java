@@ -15,6 +15,6 @@ class BareWalkTest {
   @Test
   void bareOperatorsCommitExactlyTheirInputWhateverHappensToTheTasks() {
     long seeds = Long.getLong("cairn.seeds", Boolean.getBoolean("cairn.full") ? 1_000 : 5);
-    assertNull(BareWalk.firstFailure(Long.getLong("cairn.seed", 1), seeds));
+    assertNull(BareWalk.firstFailure(Long.getLong("cairn.seed", Simulate.FIRST_SEED), seeds));
   }
 }

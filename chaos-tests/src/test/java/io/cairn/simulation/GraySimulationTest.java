@@ -24,7 +24,7 @@ class GraySimulationTest {
   @Test
   void theClusterGoesAroundSickMembersAndOnlyAroundThem() throws InterruptedException {
     boolean full = Boolean.getBoolean("cairn.full");
-    Simulate.Summary summary = Simulate.seeds(1, full ? 1_000 : 50, Often.GRAY);
+    Simulate.Summary summary = Simulate.seeds(Simulate.FIRST_SEED, full ? 1_000 : 50, Often.GRAY);
     assertNull(summary.failed(), () -> Simulate.describe(summary.failed(), " --only gray"));
     if (full) {
       assertEquals(List.of(), GrayDrill.missed(summary.counts()));

@@ -15,6 +15,6 @@ class JoinWalkTest {
   @Test
   void joinsAreThoseOfPlainLoopsWhateverHappensToTheTasks() {
     long seeds = Long.getLong("cairn.seeds", Boolean.getBoolean("cairn.full") ? 10_000 : 5);
-    assertNull(JoinWalk.firstFailure(Long.getLong("cairn.seed", 1), seeds));
+    assertNull(JoinWalk.firstFailure(Long.getLong("cairn.seed", Simulate.FIRST_SEED), seeds));
   }
 }

@@ -19,7 +19,9 @@ class MirrorWalkTest {
   @Test
   void aRestoreGetsTheRightBytesHoweverOutdatedTheLocalCopiesAre() {
     Map<String, Integer> counts = new TreeMap<>();
-    assertNull(MirrorWalk.firstFailure(1, Boolean.getBoolean("cairn.full") ? 500 : 3, counts));
+    assertNull(
+        MirrorWalk.firstFailure(
+            Simulate.FIRST_SEED, Boolean.getBoolean("cairn.full") ? 500 : 3, counts));
     assertEquals(Set.of("mirrored file damaged", "restore uses local files"), counts.keySet());
   }
 }

@@ -20,7 +20,10 @@ class RestoredLogTest {
   @Test
   void jobsContinueExactlyAfterTheLogWasRestored() throws InterruptedException {
     Simulate.Summary summary =
-        Simulate.seeds(1, Boolean.getBoolean("cairn.full") ? 2_000 : 60, Often.RESTORED_LOGS);
+        Simulate.seeds(
+            Simulate.FIRST_SEED,
+            Boolean.getBoolean("cairn.full") ? 2_000 : 60,
+            Often.RESTORED_LOGS);
     assertNull(
         summary.failed(), () -> Simulate.describe(summary.failed(), " --only restored-logs"));
     assertEquals(List.of(), RestoredLog.missed(summary.counts()));

@@ -17,6 +17,9 @@ public final class Simulate {
   private static final int THREADS = 2;
   private static final int AHEAD = 50;
 
+  /** The seed with which the tests begin. The nightly suite derives it from the date. */
+  static final long FIRST_SEED = Long.getLong("cairn.firstSeed", 1);
+
   private static final Map<String, Often> CLUSTER_WALKS =
       Map.of(
           "",

@@ -10,8 +10,6 @@ import org.junit.jupiter.api.Test;
 
 /** Whole clusters in one thread and virtual time; see docs/internals/testing.md. */
 class SimulationTest {
-  private static final long FIRST_SEED = 1;
-
   @BeforeAll
   static void silence() {
     Simulate.silence();
@@ -44,7 +42,7 @@ class SimulationTest {
   }
 
   private static Simulate.Summary holding(long seeds) throws InterruptedException {
-    Simulate.Summary summary = Simulate.seeds(FIRST_SEED, seeds);
+    Simulate.Summary summary = Simulate.seeds(Simulate.FIRST_SEED, seeds);
     assertNull(
         summary.failed(),
         () -> summary.failed() == null ? "" : Simulate.describe(summary.failed()));

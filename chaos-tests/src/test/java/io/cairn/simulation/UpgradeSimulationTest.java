@@ -100,13 +100,13 @@ class UpgradeSimulationTest {
   @Tag("simulator")
   void aJobThatIsRolledBackRestoresItsCutWhateverElseHappens() throws InterruptedException {
     long seeds = Boolean.getBoolean("cairn.full") ? 3_000 : 80;
-    Simulate.Summary summary = Simulate.seeds(1, seeds, Often.ROLLBACKS);
+    Simulate.Summary summary = Simulate.seeds(Simulate.FIRST_SEED, seeds, Often.ROLLBACKS);
     assertNull(summary.failed(), () -> Simulate.describe(summary.failed(), " --only rollbacks"));
     assertEquals(List.of(), Rollbacks.missed(summary.counts()), "never reached");
   }
 
   private static Simulate.Summary holding(long seeds) throws InterruptedException {
-    Simulate.Summary summary = Simulate.seeds(1, seeds, Often.UPGRADES);
+    Simulate.Summary summary = Simulate.seeds(Simulate.FIRST_SEED, seeds, Often.UPGRADES);
     assertNull(summary.failed(), () -> Simulate.describe(summary.failed(), " --only upgrades"));
     return summary;
   }

@@ -15,12 +15,12 @@ class WindowWalkTest {
   @Test
   void windowsAreThoseOfAPlainLoopWhateverHappensToTheTasks() {
     long seeds = Long.getLong("cairn.seeds", Boolean.getBoolean("cairn.full") ? 10_000 : 5);
-    assertNull(WindowWalk.firstFailure(Long.getLong("cairn.seed", 1), seeds));
+    assertNull(WindowWalk.firstFailure(Long.getLong("cairn.seed", Simulate.FIRST_SEED), seeds));
   }
 
   @Test
   void noPunctualRecordIsLateWhateverOutagesAndStallsThereAre() {
     long seeds = Long.getLong("cairn.seeds", Boolean.getBoolean("cairn.full") ? 2_000 : 5);
-    assertNull(OutageWalk.firstFailure(Long.getLong("cairn.seed", 1), seeds));
+    assertNull(OutageWalk.firstFailure(Long.getLong("cairn.seed", Simulate.FIRST_SEED), seeds));
   }
 }

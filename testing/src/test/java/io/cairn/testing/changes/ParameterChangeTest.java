@@ -70,7 +70,7 @@ class ParameterChangeTest {
 
   @TestFactory
   List<DynamicTest> aChangeGivesTheOutputOfTheModelOrIsRefused() {
-    long first = Long.getLong("cairn.seed", 1);
+    long first = Long.getLong("cairn.seed", Long.getLong("cairn.firstSeed", 1));
     long seeds = Long.getLong("cairn.seeds", Boolean.getBoolean("cairn.full") ? 200 : 1);
     List<DynamicTest> tests = new ArrayList<>();
     for (Supplier<Subject> subject : SUBJECTS) {
