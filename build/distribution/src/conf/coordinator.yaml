@@ -60,7 +60,7 @@ blobStore: hdfs://localhost:8020/cairn
 #formatLevel: 1
 
 # The entries of the Raft log whose events are refused if their rules throw. Set it only as
-# docs/troubleshooting.md#an-entry-cannot-be-applied says.
+# docs/runbooks.md#refuse-the-events-of-an-entry says.
 #refuseEntries: [1607-d704fb12]
 
 # The interval between searches for orphaned files in the blob store.

@@ -22,7 +22,7 @@ class RecoverListIT {
 
   private static Object[] runbook(Path list, String oldStore) throws IOException {
     String line =
-        Files.readAllLines(Path.of("../docs/troubleshooting.md")).stream()
+        Files.readAllLines(Path.of("../docs/runbooks.md")).stream()
             .filter(text -> text.strip().matches("cairn job apply .*--recover-from.*"))
             .findFirst()
             .orElseThrow();

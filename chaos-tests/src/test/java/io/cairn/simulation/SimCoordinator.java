@@ -350,7 +350,7 @@ final class SimCoordinator {
       return;
     }
     if (disk.isRebuilding() && disk.last() == 0 && !cluster.mayRebuild(id)) {
-      startAfter(200 * World.MILLI); // as docs/troubleshooting.md has it: the others must be well
+      startAfter(200 * World.MILLI); // as docs/runbooks.md has it: the others must be well
       return;
     }
     life = World.Life.of(() -> crash("at a failpoint"));

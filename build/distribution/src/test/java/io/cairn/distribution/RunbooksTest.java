@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class RunbooksTest {
   private static final Path ROOT = Path.of("../..");
   private static final List<String> MANUAL =
-      List.of("troubleshooting.md", "operations.md", "security.md");
+      List.of("troubleshooting.md", "runbooks.md", "operations.md", "security.md");
   private static final Pattern HEADING = Pattern.compile("(?m)^(?=#{2,3} )");
   private static final Pattern TEST = Pattern.compile("`(\\w+(?:Test|IT))`");
 
