@@ -2,17 +2,16 @@ package io.cairn.flink.adapter.state;
 
 import io.cairn.api.bare.RowKey;
 import java.io.IOException;
-import java.util.Iterator;
 import java.util.Map;
+import java.util.function.Function;
 import org.apache.flink.api.common.typeutils.TypeSerializer;
 import org.apache.flink.api.common.typeutils.base.MapSerializer;
-import org.apache.flink.runtime.state.internal.InternalMapState;
 import org.apache.flink.util.FlinkRuntimeException;
 import org.jspecify.annotations.Nullable;
 
 /** Implements map state with the behaviour of Flink's heap backend. */
 final class CachedMapState<K, N, U, V> extends CachedState<K, N, Map<U, V>, CachedMap<U, V>>
-    implements InternalMapState<K, N, U, V> {
+    implements MapViews<K, N, U, V> {
 
   final TypeSerializer<U> mapKeys;
   final TypeSerializer<V> values;
@@ -66,13 +65,6 @@ final class CachedMapState<K, N, U, V> extends CachedState<K, N, Map<U, V>, Cach
   }
 
   @Override
-  public void putAll(@Nullable Map<U, V> entries) {
-    if (entries != null) {
-      entries.forEach(map()::put);
-    }
-  }
-
-  @Override
   public void remove(U mapKey) throws IOException {
     map().remove(mapKey);
   }
@@ -94,26 +86,9 @@ final class CachedMapState<K, N, U, V> extends CachedState<K, N, Map<U, V>, Cach
   }
 
   @Override
-  public Iterator<Map.Entry<U, V>> iterator() {
-    return map().iterator(slot -> slot);
-  }
-
-  @Override
-  public Iterable<Map.Entry<U, V>> entries() {
+  public <T extends @Nullable Object> Iterable<T> view(Function<Map.Entry<U, V>, T> part) {
     CachedMap<U, V> map = map();
-    return () -> map.iterator(slot -> slot);
-  }
-
-  @Override
-  public Iterable<U> keys() {
-    CachedMap<U, V> map = map();
-    return () -> map.iterator(Map.Entry::getKey);
-  }
-
-  @Override
-  public Iterable<@Nullable V> values() {
-    CachedMap<U, V> map = map();
-    return () -> map.<@Nullable V>iterator(Map.Entry::getValue);
+    return () -> map.iterator(part);
   }
 
   @Override

@@ -6,7 +6,6 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.function.Function;
-import org.apache.flink.runtime.state.internal.InternalMapState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * read that map.
  */
 final class PackedMapState<K, N, U, V> extends CachedState<K, N, Map<U, V>, PackedMap>
-    implements InternalMapState<K, N, U, V> {
+    implements MapViews<K, N, U, V> {
   private final RowMapState<K, N, U, V> ofRows;
 
   PackedMapState(Parts<K, N, Map<U, V>> parts, Caching caching) {
@@ -81,15 +80,6 @@ final class PackedMapState<K, N, U, V> extends CachedState<K, N, Map<U, V>, Pack
   }
 
   @Override
-  public void putAll(@Nullable Map<U, V> entries) throws IOException {
-    if (entries != null) {
-      for (Map.Entry<U, V> entry : entries.entrySet()) {
-        put(entry.getKey(), entry.getValue());
-      }
-    }
-  }
-
-  @Override
   public void remove(U mapKey) throws IOException {
     PackedMap map = map();
     remove(map, ofRows.rowOf(mapKey));
@@ -120,26 +110,7 @@ final class PackedMapState<K, N, U, V> extends CachedState<K, N, Map<U, V>, Pack
   }
 
   @Override
-  public Iterator<Map.Entry<U, V>> iterator() {
-    return entries().iterator();
-  }
-
-  @Override
-  public Iterable<Map.Entry<U, V>> entries() {
-    return iterable(entry -> entry);
-  }
-
-  @Override
-  public Iterable<U> keys() {
-    return iterable(Map.Entry::getKey);
-  }
-
-  @Override
-  public Iterable<@Nullable V> values() {
-    return this.<@Nullable V>iterable(Map.Entry::getValue);
-  }
-
-  private <T extends @Nullable Object> Iterable<T> iterable(Function<Map.Entry<U, V>, T> part) {
+  public <T extends @Nullable Object> Iterable<T> view(Function<Map.Entry<U, V>, T> part) {
     PackedMap map = map();
     map.load();
     return () -> map.isWhole() ? new Pairs<>(map, part) : ofRows.iterator(map.row(view), part);

@@ -146,15 +146,12 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
       sweeps.add(sweep);
     }
     var parts = new RowState.Parts<>(catalog.rows(name), keys, namespaces, values, sweep);
-    if (caching == null) {
-      return (I) States.ofCopies(descriptor, parts);
-    }
-    State state = States.ofObjects(descriptor, parts, caching);
-    if (sweep != null) {
+    RowState<K, N, V> stored = States.stored(descriptor, parts, caching);
+    if (sweep != null && cache != null) {
       long ttlMillis = ttl.getTimeToLive().toMillis();
-      evictions.add(new TtlEviction(caching.cache(), state, ttlMillis, ttlTimeProvider));
+      evictions.add(new TtlEviction(cache, stored, ttlMillis, ttlTimeProvider));
     }
-    return (I) state;
+    return (I) States.of(descriptor, parts, stored);
   }
 
   private void beforeNextKey() {

@@ -12,7 +12,6 @@ import org.apache.flink.api.common.typeutils.TypeSerializer;
 import org.apache.flink.api.common.typeutils.base.MapSerializer;
 import org.apache.flink.core.memory.DataInputDeserializer;
 import org.apache.flink.queryablestate.client.state.serialization.KvStateSerializer;
-import org.apache.flink.runtime.state.internal.InternalMapState;
 import org.apache.flink.util.FlinkRuntimeException;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * store. The rows of one map have the same prefix, which is Flink's key and namespace.
  */
 final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
-    implements InternalMapState<K, N, U, V> {
+    implements MapViews<K, N, U, V> {
 
   /**
    * The number of entries that an iterator reads at a time. It is the same as in Flink's RocksDB
@@ -67,15 +66,6 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
   }
 
   @Override
-  public void putAll(@Nullable Map<U, V> entries) throws IOException {
-    if (entries != null) {
-      for (Map.Entry<U, V> entry : entries.entrySet()) {
-        put(entry.getKey(), entry.getValue());
-      }
-    }
-  }
-
-  @Override
   public void remove(U mapKey) throws IOException {
     rows.delete(rowOf(mapKey));
   }
@@ -100,7 +90,7 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
   /** Iterates over a part of each entry of the map with a prefix. */
   <T extends @Nullable Object> Iterator<T> iterator(
       RowKey prefix, Function<Map.Entry<U, V>, T> part) {
-    return new Entries<>(prefix, part::apply);
+    return new Entries<>(prefix, part);
   }
 
   /** Like Flink's RocksDB backend, this iterates the map that is current when iterating begins. */
@@ -110,15 +100,9 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
   }
 
   @Override
-  public Iterable<U> keys() throws IOException {
-    RowKey prefix = row().copy();
-    return () -> new Entries<>(prefix, Entry::getKey);
-  }
-
-  @Override
-  public Iterable<@Nullable V> values() throws IOException {
-    RowKey prefix = row().copy();
-    return () -> new Entries<@Nullable V>(prefix, Entry::getValue);
+  public <T extends @Nullable Object> Iterable<T> view(Function<Map.Entry<U, V>, T> part) {
+    RowKey prefix = uncheckedRow().copy();
+    return () -> iterator(prefix, part);
   }
 
   @Override
@@ -149,12 +133,12 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
   /** Iterates over the entries of one map, or over a part of each entry. */
   private final class Entries<T extends @Nullable Object> implements Iterator<T> {
     private final RowCursor cursor;
-    private final Function<Entry, T> part;
+    private final Function<Map.Entry<U, V>, T> part;
     private boolean hasMoved;
     private boolean hasRow;
     private @Nullable Entry returned;
 
-    Entries(RowKey prefix, Function<Entry, T> part) {
+    Entries(RowKey prefix, Function<Map.Entry<U, V>, T> part) {
       this.cursor = rows.prefixCursor(prefix, BATCH_ROWS);
       this.part = part;
     }

@@ -74,7 +74,7 @@ abstract class RowState<K, N, V> implements InternalKvState<K, N, V> {
   }
 
   @Override
-  public final void setCurrentNamespace(N namespace) {
+  public void setCurrentNamespace(N namespace) {
     this.namespace = namespace;
   }
 
@@ -130,13 +130,13 @@ abstract class RowState<K, N, V> implements InternalKvState<K, N, V> {
   }
 
   /** Returns the value of the current row, or null if there is no such row. */
-  final @Nullable V read() throws IOException {
+  @Nullable V read() throws IOException {
     ByteRange stored = rows.get(row());
     return stored == null ? null : serializer.deserialize(input(stored));
   }
 
   /** Sets the value of the current row. */
-  final void write(@Nullable V value) throws IOException {
+  void write(@Nullable V value) throws IOException {
     out.clear();
     serializer.serialize(value, out);
     putOutput(row());

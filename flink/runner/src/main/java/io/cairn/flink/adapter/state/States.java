@@ -8,6 +8,7 @@ import org.apache.flink.api.common.state.State;
 import org.apache.flink.api.common.state.StateDescriptor;
 import org.apache.flink.api.common.typeutils.CompositeTypeSerializerSnapshot;
 import org.apache.flink.api.common.typeutils.TypeSerializerSnapshot;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the state that a descriptor asks for. */
 @SuppressWarnings({"unchecked", "rawtypes"}) // The descriptor's type tells the type of V.
@@ -21,52 +22,47 @@ final class States {
 
   private States() {}
 
-  /** Returns a state that behaves like one of Flink's RocksDB backend. */
-  static <K, N, V> State ofCopies(StateDescriptor<?, V> descriptor, RowState.Parts<K, N, V> parts) {
-    return switch (descriptor.getType()) {
-      case VALUE -> new RowValueState<>(parts, descriptor.getDefaultValue());
-      case LIST -> new RowListState(parts);
-      case MAP -> new RowMapState(parts);
-      case REDUCING ->
-          new RowAccumulatingState.Reducing<>(
-              parts, ((ReducingStateDescriptor<V>) descriptor).getReduceFunction());
-      case AGGREGATING ->
-          new RowAccumulatingState.Aggregating<>(
-              parts, ((AggregatingStateDescriptor<?, V, ?>) descriptor).getAggregateFunction());
-      default -> throw new IllegalStateException("no format has the kind " + descriptor.getType());
-    };
-  }
-
-  /** Returns a state that behaves like one of Flink's heap backend. */
-  static <K, N, V> State ofObjects(
+  /**
+   * Returns the state that has a descriptor's rows. For reducing and aggregating state, that is the
+   * value state of the accumulators.
+   *
+   * @param ofOperator null for the behaviour of Flink's RocksDB backend
+   */
+  static <K, N, V> RowState<K, N, V> stored(
       StateDescriptor<?, V> descriptor,
       RowState.Parts<K, N, V> parts,
-      CachedState.Caching ofOperator) {
-    // The function may be a user's, which need not store what it changes although its operator
-    // does.
+      CachedState.@Nullable Caching ofOperator) {
+    if (ofOperator == null) {
+      return switch (descriptor.getType()) {
+        case LIST -> new RowListState(parts);
+        case MAP -> new RowMapState(parts);
+        default -> new RowValueState<>(parts, descriptor.getDefaultValue());
+      };
+    }
+    // A user's function need not store what it changes, although its operator does.
     CachedState.Caching caching =
         FUNCTION_VIEW.matcher(descriptor.getName()).matches()
             ? new CachedState.Caching(ofOperator.cache(), false)
             : ofOperator;
-    if (caching.announcesChanges()
-        && descriptor.getType() == StateDescriptor.Type.MAP
-        && hasRows(parts.serializer().snapshotConfiguration())) {
-      return new PackedMapState(parts, caching);
-    }
     return switch (descriptor.getType()) {
-      case VALUE -> new CachedValueState<>(parts, caching, descriptor.getDefaultValue());
       case LIST -> new CachedListState(parts, caching);
-      case MAP -> new CachedMapState(parts, caching);
-      case REDUCING ->
-          new CachedAccumulatingState.Reducing<>(
-              parts, caching, ((ReducingStateDescriptor<V>) descriptor).getReduceFunction());
-      case AGGREGATING ->
-          new CachedAccumulatingState.Aggregating<>(
-              parts,
-              caching,
-              ((AggregatingStateDescriptor<?, V, ?>) descriptor).getAggregateFunction());
-      default -> throw new IllegalStateException("no format has the kind " + descriptor.getType());
+      case MAP ->
+          caching.announcesChanges() && hasRows(parts.serializer().snapshotConfiguration())
+              ? new PackedMapState(parts, caching)
+              : new CachedMapState(parts, caching);
+      default -> new CachedValueState<>(parts, caching, descriptor.getDefaultValue());
     };
+  }
+
+  /** Returns the state that the operator gets for a {@linkplain #stored stored} one. */
+  static <K, N, V> State of(
+      StateDescriptor<?, V> descriptor, RowState.Parts<K, N, V> parts, RowState<K, N, V> stored) {
+    if (descriptor instanceof ReducingStateDescriptor reducing) {
+      return new AccumulatingState.Reducing<>(parts, stored, reducing.getReduceFunction());
+    }
+    return descriptor instanceof AggregatingStateDescriptor aggregating
+        ? new AccumulatingState.Aggregating<>(parts, stored, aggregating.getAggregateFunction())
+        : stored;
   }
 
   /**
