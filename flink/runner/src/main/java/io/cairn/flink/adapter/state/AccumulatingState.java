@@ -54,8 +54,8 @@ abstract class AccumulatingState<K, N, I, A, R> extends RowState<K, N, A>
   }
 
   @Override
-  final void beforeReadingRows() throws IOException {
-    accumulators.beforeReadingRows();
+  final RowState<K, N, A> owner() {
+    return accumulators;
   }
 
   /** Merges the target first, as Flink's heap backend does, or last, as with RocksDB. */

@@ -26,7 +26,7 @@ final class CachedMapState<K, N, U, V> extends CachedState<K, N, Map<U, V>, Cach
     this.mapKeys = ((MapSerializer<U, V>) serializer).getKeySerializer();
     this.values = ((MapSerializer<U, V>) serializer).getValueSerializer();
     this.mayChangeUnseen = isWatched && !values.isImmutableType();
-    this.ofRows = new RowMapState<>(parts);
+    this.ofRows = new RowMapState<>(parts, null);
   }
 
   /** Returns the serialized size of a key, or that of a recent one. */

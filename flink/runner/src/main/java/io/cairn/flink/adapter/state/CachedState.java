@@ -137,9 +137,4 @@ abstract class CachedState<K, N, V, E extends ObjectCache.Entry> extends RowStat
     return (long) objects * ObjectCache.OVERHEAD_BYTES / 2
         + serializedBytes * (ObjectCache.INFLATION + (isWatched ? 1 : 0));
   }
-
-  @Override
-  final void beforeReadingRows() throws IOException {
-    cache.writeBack();
-  }
 }

@@ -8,12 +8,13 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The map of one key and namespace in a {@link PackedMapState}. It is either in memory as a whole,
- * or not at all. Each entry is one array, called a <i>pair</i>, which holds a header, the key of
- * the entry's row, and the row's value.
+ * The map of one key and namespace in a {@link PackedMaps}. It is either in memory as a whole, or
+ * not at all. Each entry is one array, called a <i>pair</i>, which holds a header, the key of the
+ * entry's row, and the row's value.
  */
 final class PackedMap extends ObjectCache.Entry {
 
@@ -31,7 +32,7 @@ final class PackedMap extends ObjectCache.Entry {
   private static final int BATCH_ROWS = 128;
 
   /** The first byte of a pair has the flags, and the next four have the end of the key. */
-  static final int HEADER_BYTES = 5;
+  private static final int HEADER_BYTES = 5;
 
   private static final byte STORED = 1;
   private static final byte CHANGED = 2;
@@ -41,7 +42,7 @@ final class PackedMap extends ObjectCache.Entry {
   private static final int[] NO_INTS = {};
 
   private final CachedState<?, ?, ?, PackedMap> state;
-  private Content content = Content.UNREAD;
+  private Content content;
 
   /** The pairs in the order in which they were added. A removed pair leaves a null. */
   private byte[] @Nullable [] pairs = NO_PAIRS;
@@ -67,17 +68,18 @@ final class PackedMap extends ObjectCache.Entry {
     TOO_LARGE
   }
 
-  PackedMap(CachedState<?, ?, ?, PackedMap> state) {
+  PackedMap(CachedState<?, ?, ?, PackedMap> state, boolean isEmpty) {
     this.state = state;
+    this.content = isEmpty ? Content.WHOLE : Content.UNREAD;
   }
 
   /** Returns the position in a pair at which its value begins. */
-  static int keyEnd(byte[] pair) {
+  private static int keyEnd(byte[] pair) {
     return (int) INTS.get(pair, 1);
   }
 
   /** Returns a pair with a copy of a row's key and value. */
-  static byte[] pair(RowKey row, byte[] value, int offset, int length) {
+  private static byte[] pair(RowKey row, byte[] value, int offset, int length) {
     int keyEnd = HEADER_BYTES + row.length();
     byte[] pair = new byte[keyEnd + length];
     INTS.set(pair, 1, keyEnd);
@@ -87,18 +89,13 @@ final class PackedMap extends ObjectCache.Entry {
   }
 
   /** Points a view to the key of a pair, and returns it. */
-  RowKey rowOf(byte[] pair, RowKey view) {
+  private RowKey rowOf(byte[] pair, RowKey view) {
     return view.set(keyGroup, pair, HEADER_BYTES, prefix.length, keyEnd(pair) - HEADER_BYTES);
   }
 
   /** Returns whether all entries are in memory. Otherwise the table has them all. */
   boolean isWhole() {
     return content == Content.WHOLE && isCached();
-  }
-
-  /** Notes that the map has no rows. */
-  void setEmpty() {
-    content = Content.WHOLE;
   }
 
   boolean isEmpty() {
@@ -128,10 +125,15 @@ final class PackedMap extends ObjectCache.Entry {
     return ByteHash.of(row.array(), row.offset() + prefix, row.length() - prefix);
   }
 
-  /** Returns the pair of a row, or null. */
-  byte @Nullable [] get(RowKey row) {
+  /** Points a view to the value of a row and returns it, or returns null if there is no row. */
+  @Nullable ByteRange get(RowKey row, ByteRange view) {
     int at = find(row, hash(row));
-    return at < 0 ? null : pairs[at];
+    byte[] pair = at < 0 ? null : pairs[at];
+    return pair == null ? null : valueOf(pair, view);
+  }
+
+  private static ByteRange valueOf(byte[] pair, ByteRange view) {
+    return view.set(pair, keyEnd(pair), pair.length - keyEnd(pair));
   }
 
   private int find(RowKey row, int hash) {
@@ -277,9 +279,32 @@ final class PackedMap extends ObjectCache.Entry {
     resize(-bytes);
   }
 
-  /** Returns the array of the pairs, which has nulls. It is replaced when the map grows. */
-  byte[] @Nullable [] pairs() {
-    return pairs;
+  /** Returns a cursor over the pairs. It keeps their array, which is replaced when it grows. */
+  RowCursor cursor() {
+    byte[] @Nullable [] all = pairs;
+    return new RowCursor() {
+      private final ByteRange value = new ByteRange();
+      private int next;
+      private byte @Nullable [] pair;
+
+      @Override
+      public boolean next() {
+        for (pair = null; pair == null && next < all.length; next++) {
+          pair = all[next];
+        }
+        return pair != null;
+      }
+
+      @Override
+      public RowKey key() {
+        return rowOf(Objects.requireNonNull(pair), state.view);
+      }
+
+      @Override
+      public ByteRange value() {
+        return valueOf(Objects.requireNonNull(pair), value);
+      }
+    };
   }
 
   @Override

@@ -66,16 +66,13 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
   private final StateCatalog catalog;
   private final SerializerUpgrade upgrade;
   private final KeyBuilder<K> keys;
-
   private final CachedState.@Nullable Caching caching;
-
   private final @Nullable ObjectCache cache;
   private final PendingLimit pendingLimit;
   private final HeapShare ofTimers;
   private final Map<String, Declared> declared = new LinkedHashMap<>();
   private final List<KeyGroupQueue<?>> queues = new ArrayList<>();
-  private final List<TtlSweep> sweeps = new ArrayList<>();
-  private final List<TtlEviction> evictions = new ArrayList<>();
+  private final Map<RowState<K, ?, ?>, TtlSweep> sweeps = new LinkedHashMap<>();
   private byte[] recordedKeySnapshot = {};
 
   /**
@@ -143,15 +140,13 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
             || ttl.getCleanupStrategies().getIncrementalCleanupStrategy() != null)) {
       long ttlMillis = ttl.getTimeToLive().toMillis();
       sweep = new TtlSweep(catalog, name, format.layout(), values, ttlMillis, ttlTimeProvider);
-      sweeps.add(sweep);
     }
     var parts = new RowState.Parts<>(catalog.rows(name), keys, namespaces, values, sweep);
-    RowState<K, N, V> stored = States.stored(descriptor, parts, caching);
-    if (sweep != null && cache != null) {
-      long ttlMillis = ttl.getTimeToLive().toMillis();
-      evictions.add(new TtlEviction(cache, stored, ttlMillis, ttlTimeProvider));
+    RowState<K, N, V> state = States.of(descriptor, parts, caching);
+    if (sweep != null) {
+      sweeps.put(state.owner(), sweep);
     }
-    return (I) States.of(descriptor, parts, stored);
+    return (I) state;
   }
 
   private void beforeNextKey() {
@@ -190,7 +185,6 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
   /** Divides the share among the key groups. Each may double until the next call. */
   private void limitTimers(int pendingRows) {
     long count = 0;
-
     for (KeyGroupQueue<?> queue : queues) {
       count += queue.loadedCount();
     }
@@ -286,11 +280,11 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
    */
   void sweep() throws IOException {
     adapt();
-    for (TtlEviction eviction : evictions) {
-      eviction.step();
-    }
-    for (TtlSweep sweep : sweeps) {
-      sweep.step();
+    for (Map.Entry<RowState<K, ?, ?>, TtlSweep> sweep : sweeps.entrySet()) {
+      if (sweep.getKey() instanceof CachedState<?, ?, ?, ?> cached) {
+        sweep.getValue().evict(cached);
+      }
+      sweep.getValue().step();
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import org.apache.flink.api.common.typeutils.TypeSerializer;
 import org.apache.flink.api.common.typeutils.base.MapSerializer;
 import org.apache.flink.core.memory.DataInputDeserializer;
+import org.apache.flink.core.memory.DataOutputSerializer;
 import org.apache.flink.queryablestate.client.state.serialization.KvStateSerializer;
 import org.apache.flink.util.FlinkRuntimeException;
 import org.jspecify.annotations.Nullable;
@@ -30,99 +31,134 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
 
   private final TypeSerializer<U> mapKeys;
   private final TypeSerializer<V> values;
+  private final @Nullable PackedMaps<K, N, Map<U, V>> packed;
+  private final ByteRange found = new ByteRange();
 
-  private final Changes<V> inTable = this::putRow;
-
-  /** Takes the values that are set in the entries of an iterator. */
-  interface Changes<V> {
-    void putRow(RowKey row, @Nullable V value) throws IOException;
-  }
-
-  RowMapState(Parts<K, N, Map<U, V>> parts) {
+  RowMapState(Parts<K, N, Map<U, V>> parts, @Nullable PackedMaps<K, N, Map<U, V>> packed) {
     super(parts);
     this.mapKeys = ((MapSerializer<U, V>) serializer).getKeySerializer();
     this.values = ((MapSerializer<U, V>) serializer).getValueSerializer();
+    this.packed = packed;
+  }
+
+  /** Returns the current map's entry in the cache. The table has the rows unless it is whole. */
+  private @Nullable PackedMap packedMap() {
+    if (packed == null) {
+      return null;
+    }
+    packed.setCurrentNamespace(namespace());
+    return packed.entry();
+  }
+
+  private @Nullable PackedMap loadedMap() {
+    PackedMap map = packedMap();
+    if (map != null) {
+      map.load();
+    }
+    return map;
+  }
+
+  @Override
+  RowState<K, N, Map<U, V>> owner() {
+    return packed == null ? this : packed;
+  }
+
+  private @Nullable ByteRange stored(U mapKey) throws IOException {
+    PackedMap map = packedMap();
+    if (map == null || !map.isWhole()) {
+      return rows.get(rowOf(mapKey));
+    }
+    return map.isEmpty() ? null : map.get(rowOf(mapKey), found);
   }
 
   @Override
   public @Nullable V get(U mapKey) throws IOException {
-    ByteRange stored = rows.get(rowOf(mapKey));
+    ByteRange stored = stored(mapKey);
     return stored == null ? null : deserialize(input(stored));
   }
 
   @Override
   public boolean contains(U mapKey) throws IOException {
-    return rows.get(rowOf(mapKey)) != null;
+    return stored(mapKey) != null;
   }
 
   @Override
   public void put(U mapKey, @Nullable V value) throws IOException {
-    putRow(rowOf(mapKey), value);
+    putRow(packedMap(), rowOf(mapKey), value);
   }
 
-  void putRow(RowKey row, @Nullable V value) throws IOException {
-    serialize(value);
-    putOutput(row);
-  }
-
-  @Override
-  public void remove(U mapKey) throws IOException {
-    rows.delete(rowOf(mapKey));
-  }
-
-  @Override
-  public boolean isEmpty() throws IOException {
-    return !rows.prefixCursor(row(), 1).next();
-  }
-
-  @Override
-  public void clear() {
-    for (RowCursor cursor = rows.prefixCursor(uncheckedRow(), BATCH_ROWS); cursor.next(); ) {
-      rows.delete(cursor.key());
+  private void putRow(@Nullable PackedMap map, RowKey row, @Nullable V value) throws IOException {
+    out.clear();
+    serialize(value, out);
+    if (map != null && map.isWhole()) {
+      map.put(row, out.getSharedBuffer(), out.length());
+    } else {
+      putOutput(row);
     }
   }
 
   @Override
-  public Iterator<Map.Entry<U, V>> iterator() {
-    return iterator(uncheckedRow(), entry -> entry);
+  public void remove(U mapKey) throws IOException {
+    removeRow(packedMap(), rowOf(mapKey));
   }
 
-  /** Iterates over a part of each entry of the map with a prefix. */
-  <T extends @Nullable Object> Iterator<T> iterator(
-      RowKey prefix, Function<Map.Entry<U, V>, T> part) {
-    return new Entries<>(prefix, part);
+  private void removeRow(@Nullable PackedMap map, RowKey row) {
+    if (map != null && map.isWhole()) {
+      map.remove(row);
+    } else {
+      rows.delete(row);
+    }
   }
 
-  /** Like Flink's RocksDB backend, this iterates the map that is current when iterating begins. */
+  @Override
+  public boolean isEmpty() throws IOException {
+    PackedMap map = loadedMap();
+    return map != null && map.isWhole() ? map.isEmpty() : !rows.prefixCursor(row(), 1).next();
+  }
+
+  @Override
+  public void clear() {
+    PackedMap map = packedMap();
+    if (map == null || !map.isWhole()) {
+      for (RowCursor cursor = rows.prefixCursor(uncheckedRow(), BATCH_ROWS); cursor.next(); ) {
+        rows.delete(cursor.key());
+      }
+    }
+    if (map != null) {
+      map.clear();
+    }
+  }
+
+  /** Like Flink's RocksDB backend, copies are of the map that is current when iterating begins. */
   @Override
   public Iterable<Map.Entry<U, V>> entries() {
-    return this::iterator;
+    return packed == null ? () -> new Entries<>(null, uncheckedRow(), e -> e) : view(e -> e);
   }
 
   @Override
   public <T extends @Nullable Object> Iterable<T> view(Function<Map.Entry<U, V>, T> part) {
-    RowKey prefix = uncheckedRow().copy();
-    return () -> iterator(prefix, part);
+    PackedMap map = loadedMap();
+    RowKey prefix = map == null ? uncheckedRow().copy() : map.row(new RowKey());
+    return () -> new Entries<>(map, prefix, part);
   }
 
   @Override
   byte @Nullable [] serialized(RowKey row) throws IOException {
-    Iterator<Map.Entry<U, V>> entries = new Entries<>(row, entry -> entry);
+    Iterator<Map.Entry<U, V>> entries = new Entries<>(null, row, entry -> entry);
     return entries.hasNext()
         ? KvStateSerializer.serializeMap(() -> entries, mapKeys, values)
         : null;
   }
 
-  RowKey rowOf(U mapKey) throws IOException {
+  private RowKey rowOf(U mapKey) throws IOException {
     var unused = row();
     return keys.withSuffix(mapKey, mapKeys);
   }
 
-  void serialize(@Nullable V value) throws IOException {
-    out.clear();
-    out.writeBoolean(value == null);
+  void serialize(@Nullable V value, DataOutputSerializer to) throws IOException {
+    to.writeBoolean(value == null);
     if (value != null) {
-      values.serialize(value, out);
+      values.serialize(value, to);
     }
   }
 
@@ -132,14 +168,17 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
 
   /** Iterates over the entries of one map, or over a part of each entry. */
   private final class Entries<T extends @Nullable Object> implements Iterator<T> {
+    private final @Nullable PackedMap map;
     private final RowCursor cursor;
     private final Function<Map.Entry<U, V>, T> part;
     private boolean hasMoved;
     private boolean hasRow;
     private @Nullable Entry returned;
 
-    Entries(RowKey prefix, Function<Map.Entry<U, V>, T> part) {
-      this.cursor = rows.prefixCursor(prefix, BATCH_ROWS);
+    Entries(@Nullable PackedMap map, RowKey prefix, Function<Map.Entry<U, V>, T> part) {
+      this.map = map;
+      this.cursor =
+          map != null && map.isWhole() ? map.cursor() : rows.prefixCursor(prefix, BATCH_ROWS);
       this.part = part;
     }
 
@@ -160,40 +199,34 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
         return null;
       }
       hasMoved = false;
-      ByteRange value = cursor.value();
-      returned = new Entry(cursor.key(), value.array(), value.offset(), value.length(), inTable);
+      returned = new Entry(map, cursor.key(), cursor.value());
       return part.apply(returned);
     }
 
     @Override
     public void remove() {
-      rows.delete(removed(returned));
+      if (returned == null || returned.isRemoved) {
+        throw new IllegalStateException("the iterator has no entry to remove");
+      }
+      returned.isRemoved = true;
+      removeRow(map, returned.row);
     }
-  }
-
-  /** Marks the entry that an iterator has returned last as removed, and returns its row. */
-  RowKey removed(@Nullable Entry returned) {
-    if (returned == null || returned.isRemoved) {
-      throw new IllegalStateException("the iterator has no entry to remove");
-    }
-    returned.isRemoved = true;
-    return returned.row;
   }
 
   /** An entry whose key and value are deserialized when they are first used. */
-  final class Entry implements Map.Entry<U, V> {
+  private final class Entry implements Map.Entry<U, V> {
     private final RowKey row = new RowKey();
     private final ByteRange stored = new ByteRange();
-    private final Changes<V> changes;
+    private final @Nullable PackedMap map;
     private @Nullable U mapKey;
     private @Nullable V value;
     private boolean hasValue;
     private boolean isRemoved;
 
-    Entry(RowKey key, byte[] bytes, int offset, int length, Changes<V> changes) {
-      this.changes = changes;
+    Entry(@Nullable PackedMap map, RowKey key, ByteRange bytes) {
+      this.map = map;
       row.set(key.keyGroup(), key.array(), key.offset(), key.prefixLength(), key.length());
-      stored.set(bytes, offset, length);
+      stored.set(bytes.array(), bytes.offset(), bytes.length());
     }
 
     @Override
@@ -234,7 +267,7 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
       V before = getValue();
       value = newValue;
       try {
-        changes.putRow(row, newValue);
+        putRow(map, row, newValue);
       } catch (IOException e) {
         throw new FlinkRuntimeException("cannot serialize a value of a map state", e);
       }

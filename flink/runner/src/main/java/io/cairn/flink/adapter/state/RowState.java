@@ -94,8 +94,10 @@ abstract class RowState<K, N, V> implements InternalKvState<K, N, V> {
         && Arrays.equals(bytes, 0, bytes.length, out.getSharedBuffer(), 0, out.length());
   }
 
-  /** Writes what the rows do not have yet. */
-  void beforeReadingRows() throws IOException {}
+  /** Returns the state that has this one's entries in the cache, or else this one. */
+  RowState<K, N, V> owner() {
+    return this;
+  }
 
   @Override
   public void clear() {
@@ -172,7 +174,9 @@ abstract class RowState<K, N, V> implements InternalKvState<K, N, V> {
       TypeSerializer<N> namespaceSerializer,
       TypeSerializer<V> valueSerializer)
       throws IOException {
-    beforeReadingRows();
+    if (owner() instanceof CachedState<?, ?, ?, ?> cached) {
+      cached.cache.writeBack();
+    }
     Tuple2<K, N> wanted =
         KvStateSerializer.deserializeKeyAndNamespace(
             keyAndNamespace, keySerializer, namespaceSerializer);

@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 import org.apache.flink.api.common.state.AggregatingStateDescriptor;
 import org.apache.flink.api.common.state.ReducingStateDescriptor;
-import org.apache.flink.api.common.state.State;
 import org.apache.flink.api.common.state.StateDescriptor;
 import org.apache.flink.api.common.typeutils.CompositeTypeSerializerSnapshot;
 import org.apache.flink.api.common.typeutils.TypeSerializerSnapshot;
@@ -23,46 +22,40 @@ final class States {
   private States() {}
 
   /**
-   * Returns the state that has a descriptor's rows. For reducing and aggregating state, that is the
-   * value state of the accumulators.
+   * Creates a state.
    *
    * @param ofOperator null for the behaviour of Flink's RocksDB backend
    */
-  static <K, N, V> RowState<K, N, V> stored(
+  static <K, N, V> RowState<K, N, V> of(
       StateDescriptor<?, V> descriptor,
       RowState.Parts<K, N, V> parts,
       CachedState.@Nullable Caching ofOperator) {
-    if (ofOperator == null) {
-      return switch (descriptor.getType()) {
-        case LIST -> new RowListState(parts);
-        case MAP -> new RowMapState(parts);
-        default -> new RowValueState<>(parts, descriptor.getDefaultValue());
-      };
-    }
     // A user's function need not store what it changes, although its operator does.
     CachedState.Caching caching =
-        FUNCTION_VIEW.matcher(descriptor.getName()).matches()
+        ofOperator != null && FUNCTION_VIEW.matcher(descriptor.getName()).matches()
             ? new CachedState.Caching(ofOperator.cache(), false)
             : ofOperator;
-    return switch (descriptor.getType()) {
-      case LIST -> new CachedListState(parts, caching);
-      case MAP ->
-          caching.announcesChanges() && hasRows(parts.serializer().snapshotConfiguration())
-              ? new PackedMapState(parts, caching)
-              : new CachedMapState(parts, caching);
-      default -> new CachedValueState<>(parts, caching, descriptor.getDefaultValue());
-    };
-  }
-
-  /** Returns the state that the operator gets for a {@linkplain #stored stored} one. */
-  static <K, N, V> State of(
-      StateDescriptor<?, V> descriptor, RowState.Parts<K, N, V> parts, RowState<K, N, V> stored) {
+    if (descriptor.getType() == StateDescriptor.Type.LIST) {
+      return caching == null ? new RowListState(parts) : new CachedListState(parts, caching);
+    }
+    if (descriptor.getType() == StateDescriptor.Type.MAP) {
+      if (caching == null) {
+        return new RowMapState(parts, null);
+      }
+      return caching.announcesChanges() && hasRows(parts.serializer().snapshotConfiguration())
+          ? new RowMapState(parts, new PackedMaps<>(parts, caching))
+          : new CachedMapState(parts, caching);
+    }
+    RowState<K, N, V> values =
+        caching == null
+            ? new RowValueState<>(parts, descriptor.getDefaultValue())
+            : new CachedValueState<>(parts, caching, descriptor.getDefaultValue());
     if (descriptor instanceof ReducingStateDescriptor reducing) {
-      return new AccumulatingState.Reducing<>(parts, stored, reducing.getReduceFunction());
+      return new AccumulatingState.Reducing<>(parts, values, reducing.getReduceFunction());
     }
     return descriptor instanceof AggregatingStateDescriptor aggregating
-        ? new AccumulatingState.Aggregating<>(parts, stored, aggregating.getAggregateFunction())
-        : stored;
+        ? new AccumulatingState.Aggregating<>(parts, values, aggregating.getAggregateFunction())
+        : values;
   }
 
   /**

@@ -22,12 +22,22 @@ import org.jspecify.annotations.Nullable;
  * writes to the state, so the sweep keeps up at any rate of writes. The next pass begins when the
  * oldest remaining value has expired, but no sooner than half the TTL after the last pass began. A
  * row is thus read about three times.
+ *
+ * <p>A pass sees only rows, so the state's objects are evicted once in each TTL. Live values are
+ * evicted too, because a map or a list may hold both kinds. Each of them was set within the last
+ * TTL, so it is written no more often than it would be without a cache.
  */
 final class TtlSweep {
   private static final int STEP_ROWS = 1_536;
 
   /** The number of writes that trigger a step. The sweep thus reads three rows for each write. */
   private static final int WRITES_PER_STEP = STEP_ROWS / 3;
+
+  /** Writing an entry takes up to four microseconds, so an eviction takes up to about 16 ms. */
+  private static final int STEP_POSITIONS = 4_096;
+
+  /** A step of an eviction also ends when it has freed this much heap, about 1 MiB in rows. */
+  private static final int STEP_BYTES = 4 << 20;
 
   private final Supplier<RowCursor> allRows;
   private final Rows rows;
@@ -37,6 +47,10 @@ final class TtlSweep {
   private final TtlTimeProvider clock;
   private final DataInputDeserializer in = new DataInputDeserializer();
   private int writes;
+  private long evictionBegunMillis;
+
+  /** The number of the cache's positions that the current eviction has yet to visit. */
+  private int remaining;
 
   /** Where the current pass continues, or null between two passes. */
   private @Nullable RowKey position;
@@ -72,12 +86,26 @@ final class TtlSweep {
             : null;
     this.ttlMillis = ttlMillis;
     this.clock = clock;
+    this.evictionBegunMillis = clock.currentTimestamp();
   }
 
   /** Counts a write to the state, and takes a step after {@link #WRITES_PER_STEP} writes. */
   void written() throws IOException {
     if (++writes >= WRITES_PER_STEP) {
       step();
+    }
+  }
+
+  /** Continues the eviction, or begins one that is due. The operator must not be in a call. */
+  void evict(CachedState<?, ?, ?, ?> state) throws IOException {
+    long now = clock.currentTimestamp();
+    if (remaining == 0 && TtlUtils.expired(evictionBegunMillis, ttlMillis, now)) {
+      evictionBegunMillis = now;
+      remaining = state.cache.positions();
+    }
+    int end = Math.max(0, remaining - STEP_POSITIONS);
+    for (long freedBytes = 0; remaining > end && freedBytes < STEP_BYTES; ) {
+      freedBytes += state.cache.evict(--remaining, state);
     }
   }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the maps of SQL's rows with hash maps, through evictions and new caches. */
-final class PackedMapStateTest {
+final class PackedMapsTest {
   private static final int SEEDS = Boolean.getBoolean("cairn.full") ? 30 : 2;
   private static final int KEYS = 5;
   private static final int NAMESPACES = 2;
@@ -23,7 +23,7 @@ final class PackedMapStateTest {
   private final Map<Integer, Map<Integer, String>> model = new HashMap<>();
   private KeyBuilder<Integer> keys;
   private ObjectCache cache;
-  private PackedMapState<Integer, Integer, Integer, String> state;
+  private RowMapState<Integer, Integer, Integer, String> state;
 
   @ParameterizedTest
   @ValueSource(longs = {0, 20_000, 100_000_000})
@@ -42,10 +42,8 @@ final class PackedMapStateTest {
     keys = new KeyBuilder<>(IntSerializer.INSTANCE, catalog);
     cache = new ObjectCache(bytes -> cacheBytes);
     var maps = new MapSerializer<>(IntSerializer.INSTANCE, StringSerializer.INSTANCE);
-    state =
-        new PackedMapState<>(
-            new RowState.Parts<>(catalog.rows("map"), keys, IntSerializer.INSTANCE, maps, null),
-            new CachedState.Caching(cache, true));
+    var parts = new RowState.Parts<>(catalog.rows("map"), keys, IntSerializer.INSTANCE, maps, null);
+    state = new RowMapState<>(parts, new PackedMaps<>(parts, new CachedState.Caching(cache, true)));
   }
 
   private void walk(KeyedStateStore store, long cacheBytes, Random random) throws Exception {
