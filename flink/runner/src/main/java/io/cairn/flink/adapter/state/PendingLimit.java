@@ -9,7 +9,8 @@ import java.util.function.LongSupplier;
  * that changes often or ends soon is then written rarely or never.
  *
  * <p>The next snapshot is expected a little earlier than the recent intervals suggest. The limit
- * falls steadily towards that time. It rises again if the snapshot is a whole interval late.
+ * falls steadily towards that time. It rises again if the snapshot is a whole interval late, and it
+ * stays high in a job without checkpoints.
  */
 final class PendingLimit {
 
@@ -19,7 +20,7 @@ final class PendingLimit {
    */
   static final int LEAST_ROWS = 2 << 10;
 
-  /** The limit when the time of the next snapshot is unknown, and so may be far away. */
+  /** The limit when the first snapshot is due. */
   static final int USUAL_ROWS = 16 << 10;
 
   /** The highest limit. It bounds the pause for an unexpected snapshot, such as a savepoint. */
@@ -64,7 +65,7 @@ final class PendingLimit {
     long expected = Math.min(interval, intervalBefore);
     long passed = nanoClock.getAsLong() - lastNanos;
     if (passed / 2 >= expected) {
-      return USUAL_ROWS;
+      return MOST_ROWS;
     }
     double left = Math.max(0, EARLY * expected - passed);
     return (int) Math.min(MOST_ROWS, dueRows + left / NANOS_PER_ROW);

@@ -48,13 +48,13 @@ final class PendingLimitTest {
 
   @Test
   void theLowestLimitDoesNotLastIfNoSnapshotComes() {
-    assertEquals(PendingLimit.USUAL_ROWS, new PendingLimit(Duration.ZERO, () -> nanos).rows());
+    assertEquals(PendingLimit.MOST_ROWS, new PendingLimit(Duration.ZERO, () -> nanos).rows());
     PendingLimit limit = new PendingLimit(Duration.ofSeconds(10), () -> nanos);
     passSeconds(10);
     limit.snapshot();
     passSeconds(19);
     assertEquals(PendingLimit.LEAST_ROWS, limit.rows());
     passSeconds(1);
-    assertEquals(PendingLimit.USUAL_ROWS, limit.rows());
+    assertEquals(PendingLimit.MOST_ROWS, limit.rows());
   }
 }
