@@ -7,16 +7,11 @@ import io.cairn.api.bare.RowStore;
 import io.cairn.api.bare.Rows;
 import io.cairn.api.bare.TableMetadata;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.flink.runtime.jobgraph.OperatorID;
 import org.apache.flink.runtime.state.KeyGroupRange;
-import org.apache.flink.util.StringUtils;
 
 /**
  * Finds the tables of one Flink operator, and reads and writes their formats. A table holds one
@@ -36,8 +31,6 @@ final class StateCatalog {
 
   /** The end of the name of an empty table whose metadata marks key groups. */
   private static final String OBJECTS = ".objects";
-
-  private static final int COPIED_ROWS = 4_096;
 
   /**
    * Matches the name of the table that holds an operator's key format. The names of the operator's
@@ -65,63 +58,6 @@ final class StateCatalog {
     this.maxParallelism = maxParallelism;
     this.factor = store.keyGroups() / maxParallelism;
     this.loader = loader;
-  }
-
-  /** Returns the operators that have keyed state. */
-  static Set<OperatorID> operators(RowStore store) {
-    Set<OperatorID> operators = new LinkedHashSet<>();
-    for (String table : store.names()) {
-      Matcher name = OPERATOR.matcher(table);
-      if (name.matches()) {
-        operators.add(new OperatorID(StringUtils.hexStringToByte(name.group(1))));
-      }
-    }
-    return operators;
-  }
-
-  /** Returns whether an operator has declared a state or a queue. */
-  static boolean hasStates(RowStore store, OperatorID operator) {
-    return !states(store, operator).isEmpty();
-  }
-
-  /** Returns whether a state or a queue has a row. */
-  static boolean isFilled(RowStore store, OperatorID operator, String state) {
-    return store
-        .open(tableOf(operator) + "/" + state)
-        .cursor(RowKey.firstOf(store.firstKeyGroup()), store.lastKeyGroup(), 1)
-        .next();
-  }
-
-  /** Copies an operator's tables, as far as both stores own their key groups. */
-  static void copy(RowStore from, OperatorID old, RowStore to, OperatorID now) throws IOException {
-    int first = Math.max(from.firstKeyGroup(), to.firstKeyGroup());
-    int last = Math.min(from.lastKeyGroup(), to.lastKeyGroup());
-    for (String name : from.names()) {
-      if (!name.startsWith(tableOf(old))) {
-        continue;
-      }
-      Rows source = from.open(name);
-      Rows target = to.open(tableOf(now) + name.substring(tableOf(old).length()));
-      for (TableMetadata one : source.metadata()) {
-        if (one.firstKeyGroup() <= last && one.lastKeyGroup() >= first) {
-          int begin = Math.max(first, one.firstKeyGroup());
-          target.setMetadata(
-              new TableMetadata(begin, Math.min(last, one.lastKeyGroup()), one.bytes()));
-        }
-      }
-      for (RowCursor rows = source.cursor(RowKey.firstOf(first), last, COPIED_ROWS);
-          rows.next(); ) {
-        if (Thread.interrupted()) {
-          throw new InterruptedIOException("the task was stopped while it copied its state");
-        }
-        target.put(rows.key(), rows.value().array(), rows.value().offset(), rows.value().length());
-      }
-    }
-  }
-
-  /** Deletes all tables of an operator. */
-  static void drop(RowStore store, OperatorID operator) {
-    store.names().stream().filter(name -> name.startsWith(tableOf(operator))).forEach(store::drop);
   }
 
   /**
@@ -249,7 +185,7 @@ final class StateCatalog {
     return KeyGroupRange.of((firstStored + factor - 1) / factor, lastStored / factor);
   }
 
-  private static String tableOf(OperatorID operator) {
+  static String tableOf(OperatorID operator) {
     return PREFIX + operator.toHexString();
   }
 }

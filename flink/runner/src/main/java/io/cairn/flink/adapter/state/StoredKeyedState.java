@@ -1,17 +1,29 @@
 package io.cairn.flink.adapter.state;
 
+import static io.cairn.flink.adapter.state.StateCatalog.tableOf;
+
+import io.cairn.api.bare.RowCursor;
+import io.cairn.api.bare.RowKey;
 import io.cairn.api.bare.RowStore;
+import io.cairn.api.bare.Rows;
+import io.cairn.api.bare.TableMetadata;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
 import org.apache.flink.api.common.typeutils.TypeSerializerSnapshot;
 import org.apache.flink.runtime.jobgraph.OperatorID;
+import org.apache.flink.util.StringUtils;
 
 /**
  * Reads and writes the keyed state of one task while none of its operators runs. The entries have
  * the form that they have in Flink's canonical savepoints.
  */
 public final class StoredKeyedState {
+  private static final int COPIED_ROWS = 4_096;
+
   private final RowStore store;
   private final ClassLoader loader;
 
@@ -27,12 +39,19 @@ public final class StoredKeyedState {
 
   /** Returns the operators that have declared keyed state or timers in this task's key groups. */
   public Set<OperatorID> operators() {
-    return StateCatalog.operators(store);
+    Set<OperatorID> operators = new LinkedHashSet<>();
+    for (String table : store.names()) {
+      Matcher name = StateCatalog.OPERATOR.matcher(table);
+      if (name.matches()) {
+        operators.add(new OperatorID(StringUtils.hexStringToByte(name.group(1))));
+      }
+    }
+    return operators;
   }
 
   /** Returns whether an operator has declared a state or timers. A keyed one may have neither. */
   public boolean hasStates(OperatorID operator) {
-    return StateCatalog.hasStates(store, operator);
+    return !states(operator).isEmpty();
   }
 
   /** Returns the names of the states and the timer queues that an operator has declared. */
@@ -42,8 +61,10 @@ public final class StoredKeyedState {
 
   /** Returns those of the {@link #states} that have entries. */
   public List<String> filledStates(OperatorID operator) {
+    RowKey first = RowKey.firstOf(store.firstKeyGroup());
+    String prefix = tableOf(operator) + "/";
     return states(operator).stream()
-        .filter(state -> StateCatalog.isFilled(store, operator, state))
+        .filter(state -> store.open(prefix + state).cursor(first, store.lastKeyGroup(), 1).next())
         .toList();
   }
 
@@ -51,12 +72,34 @@ public final class StoredKeyedState {
    * Copies the state that an old task has for this task's key groups, under the operator's new id.
    */
   public void copy(RowStore from, OperatorID old, OperatorID now) throws IOException {
-    StateCatalog.copy(from, old, store, now);
+    int first = Math.max(from.firstKeyGroup(), store.firstKeyGroup());
+    int last = Math.min(from.lastKeyGroup(), store.lastKeyGroup());
+    for (String name : from.names()) {
+      if (!name.startsWith(tableOf(old))) {
+        continue;
+      }
+      Rows source = from.open(name);
+      Rows target = store.open(tableOf(now) + name.substring(tableOf(old).length()));
+      for (TableMetadata one : source.metadata()) {
+        if (one.firstKeyGroup() <= last && one.lastKeyGroup() >= first) {
+          int begin = Math.max(first, one.firstKeyGroup());
+          target.setMetadata(
+              new TableMetadata(begin, Math.min(last, one.lastKeyGroup()), one.bytes()));
+        }
+      }
+      for (RowCursor rows = source.cursor(RowKey.firstOf(first), last, COPIED_ROWS);
+          rows.next(); ) {
+        if (Thread.interrupted()) {
+          throw new InterruptedIOException("the task was stopped while it copied its state");
+        }
+        target.put(rows.key(), rows.value().array(), rows.value().offset(), rows.value().length());
+      }
+    }
   }
 
   /** Deletes the keyed state and the timers of an operator. */
   public void drop(OperatorID operator) {
-    StateCatalog.drop(store, operator);
+    store.names().stream().filter(name -> name.startsWith(tableOf(operator))).forEach(store::drop);
   }
 
   /**
