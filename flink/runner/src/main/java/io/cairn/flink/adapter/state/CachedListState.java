@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Objects;
 import org.apache.flink.api.common.typeutils.TypeSerializer;
 import org.apache.flink.api.common.typeutils.base.ListSerializer;
-import org.apache.flink.core.memory.DataInputDeserializer;
 import org.apache.flink.runtime.state.internal.InternalListState;
 import org.jspecify.annotations.Nullable;
 
@@ -25,14 +24,16 @@ final class CachedListState<K, N, E>
   /** The most elements that wait in memory for a list that nobody reads. */
   private static final int MAX_ADDED = 4_096;
 
-  private static final byte[] NOTHING = {};
-
   private final TypeSerializer<E> elements;
+  private final Sizes ofElements;
+  private final Sizes ofLists;
 
   CachedListState(Parts<K, N, List<E>> parts, Caching caching) {
     super(parts, caching);
     rows.skipReadCache();
     this.elements = ((ListSerializer<E>) serializer).getElementSerializer();
+    this.ofElements = new Sizes(this, elements::deserialize);
+    this.ofLists = new Sizes(this, in -> RowListState.read(in, elements));
   }
 
   final class Elements extends ObjectCache.Entry {
@@ -47,19 +48,22 @@ final class CachedListState<K, N, E>
     /** The row's value as of the last read or write of the whole list, or null if it is unknown. */
     private byte @Nullable [] stored;
 
-    private long size;
-
     @Override
-    void writeBack() throws IOException {
-      out.clear();
+    void serialize() throws IOException {
       for (E element : list) {
         out.write(RowListState.DELIMITER);
         elements.serialize(element, out);
       }
+    }
+
+    @Override
+    void writeBack() throws IOException {
+      out.clear();
+      serialize();
       if (isWhole) {
         writeWhole();
       } else if (!list.isEmpty()) {
-        list.clear();
+        list = new ArrayList<>();
         setSize(0);
         appendOutput(row(view));
       }
@@ -67,6 +71,7 @@ final class CachedListState<K, N, E>
 
     private void writeWhole() throws IOException {
       byte[] before = stored;
+      ofLists.known(this, out.length());
       if (isOutput(before)) {
         return;
       }
@@ -90,30 +95,62 @@ final class CachedListState<K, N, E>
       isRead = false;
     }
 
-    private void setSize(long serializedBytes) {
-      size = serializedBytes;
-      cache.resize(this, heapBytes(list.size(), size) + (isWhole && !isWatched ? size : 0));
+    @Override
+    void setSize(long serializedBytes) {
+      size = Math.max(0, serializedBytes);
+      long objects = Math.max(ofElements.heapBytes(list.size(), size), ofLists.heapBytes(1, size));
+      cache.resize(this, objects + copyBytes(stored, size));
+      if (isPending()) {
+        setPending();
+      }
     }
 
-    private void changed(long serializedBytes) {
-      setSize(serializedBytes);
-      cache.setPending(this, 1, size);
+    private void setPending() {
+      cache.setPending(this, 1, isWhole ? 0 : size, isWhole ? size : 0);
     }
 
     private void load() throws IOException {
       ByteRange row = rows.get(row(view));
       byte[] bytes = row == null ? NOTHING : row.toByteArray();
+      stored = bytes;
       if (bytes.length > 0) {
         List<E> added = list;
-        list = new ArrayList<>();
-        for (DataInputDeserializer in = input(bytes, 0, bytes.length); in.skipBytes(1) == 1; ) {
-          list.add(elements.deserialize(in));
-        }
+        list = RowListState.read(input(bytes, 0, bytes.length), elements);
         list.addAll(added);
       }
-      stored = bytes;
       isWhole = true;
-      setSize(size + bytes.length);
+      ofLists.known(this, size + bytes.length);
+    }
+
+    /** Keeps only the row of a long list that nobody reads. */
+    private void unload() throws IOException {
+      if (isCached() && !isRead) {
+        writeBack();
+        ofLists.forget(this);
+        cache.remove(this);
+      }
+    }
+  }
+
+  /** An element that has been added. Its size is a part of that of its list. */
+  private final class Added extends Sizes.Sized {
+    private final Elements entry;
+    private final E element;
+
+    Added(Elements entry, E element) {
+      this.entry = entry;
+      this.element = element;
+    }
+
+    @Override
+    void serialize() throws IOException {
+      elements.serialize(element, out);
+    }
+
+    @Override
+    void setSize(long serializedBytes) {
+      entry.setSize(entry.size + serializedBytes - size);
+      size = serializedBytes;
     }
   }
 
@@ -138,29 +175,27 @@ final class CachedListState<K, N, E>
       return null;
     }
     entry.isRead = true;
-    cache.setPending(entry, 1, entry.size);
+    entry.setPending();
+    if (isWatched) {
+      ofLists.used(entry);
+    }
     return entry.list;
   }
 
   @Override
-  public void add(E element) throws IOException {
+  public void add(E element) {
     Objects.requireNonNull(element, "a list state cannot hold null");
     Elements entry = entry();
-    if (entry.isWhole && !entry.isRead && entry.list.size() >= MAX_ADDED) {
-      entry.writeBack();
-      entry.list = new ArrayList<>();
-      entry.isWhole = false;
-      entry.stored = null;
-      entry.size = 0;
-    } else if (!entry.isWhole && entry.list.size() >= MAX_ADDED) {
-      entry.writeBack();
-    }
     entry.list.add(element);
-    entry.changed(entry.size + estimate(element, elements));
+    entry.setPending();
+    ofElements.used(new Added(entry, element));
+    if (entry.list.size() > MAX_ADDED && !entry.isRead) {
+      cache.afterCall(entry, entry::unload);
+    }
   }
 
   @Override
-  public void addAll(List<E> added) throws IOException {
+  public void addAll(List<E> added) {
     for (E element :
         new ArrayList<>(Objects.requireNonNull(added, "the list for a list state is null"))) {
       add(element);
@@ -185,7 +220,9 @@ final class CachedListState<K, N, E>
     Elements entry = entry();
     entry.list = list;
     entry.isWhole = true;
-    entry.changed((long) list.size() * estimate(list.get(list.size() - 1), elements));
+    entry.setPending();
+    entry.setSize(entry.size); // The number of elements counts too.
+    ofLists.used(entry);
   }
 
   @Override
@@ -194,8 +231,7 @@ final class CachedListState<K, N, E>
     if (entry.stored == null || entry.stored.length > 0) {
       rows.delete(entry.row(view));
     }
-    entry.list = List.of();
-    entry.stored = null;
+    ofLists.forget(entry);
     cache.remove(entry);
   }
 

@@ -1,5 +1,7 @@
 package io.cairn.flink.adapter.state;
 
+import static java.util.stream.Collectors.toSet;
+
 import io.cairn.api.bare.ByteRange;
 import io.cairn.api.bare.RowCursor;
 import io.cairn.api.bare.RowKey;
@@ -10,17 +12,17 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
-import org.apache.flink.core.memory.DataInputDeserializer;
-import org.apache.flink.util.FlinkRuntimeException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The map of one key and namespace in a {@link CachedMapState}. A small map is read as a whole into
- * a {@link HashMap}, so its keys are compared by {@code equals}. Of a larger map, only the recently
- * used entries are in memory, and the others are found by their bytes.
+ * The map of one key and namespace in a {@link CachedMapState}. The entries that have been used are
+ * in a {@link HashMap}, and the others are found by their bytes. A small map is read as a whole
+ * when it is iterated, or when only {@code equals} can tell that it lacks a key. A value is
+ * deserialized when the operator asks for it.
  */
 final class CachedMap<U, V> extends ObjectCache.Entry {
 
@@ -29,6 +31,9 @@ final class CachedMap<U, V> extends ObjectCache.Entry {
 
   /** A map whose rows have more bytes is not read as a whole either. */
   private static final int MAX_WHOLE_BYTES = 4 << 20;
+
+  /** The heap that an entry leaves behind in the arrays of the map, which never shrink. */
+  private static final int ARRAY_BYTES = 16;
 
   private static final int BATCH_ROWS = 128;
   private static final int UNLISTED = -1;
@@ -39,32 +44,39 @@ final class CachedMap<U, V> extends ObjectCache.Entry {
   /** The entries that may differ from their rows. */
   private final List<Slot> listed = new ArrayList<>();
 
-  private boolean isLoaded;
   private boolean isWhole;
+  private boolean isLarge;
+  private int mostSlots;
+  private int accesses;
 
-  /** Whether a cursor may have rows that have been deleted or changed, and are not in memory. */
-  private boolean mayHaveRewritten;
+  /** Counts the writes and deletions, after which the rows that a cursor has may be outdated. */
+  private int writes;
 
-  private int uses;
-  private long size;
+  /** How often the key had been set when the operator last got a view of the map. */
+  private long viewedAtKey = -1;
 
-  CachedMap(CachedMapState<?, ?, U, V> state) {
+  /** The map that this one replaces, while it still has its rows. See {@link #clear}. */
+  private @Nullable CachedMap<U, V> cleared;
+
+  private boolean isCleared;
+
+  CachedMap(CachedMapState<?, ?, U, V> state, boolean isEmpty) {
     this.state = state;
+    this.isWhole = isEmpty;
   }
 
-  private byte[] rowOf(U key) throws IOException {
-    state.out.clear();
-    state.out.write(prefix);
-    state.mapKeys.serialize(key, state.out);
-    return state.out.getCopyOfBuffer();
+  private RowKey rowKey(byte[] row) {
+    return state.view.set(keyGroup, row, 0, prefix.length, row.length);
+  }
+
+  private RowCursor cursor() {
+    return state.rows.prefixCursor(row(state.view), BATCH_ROWS);
   }
 
   @Override
-  void writeBack() throws IOException {
-    for (Slot slot : listed) {
-      slot.writeBack();
-    }
-    resized();
+  void writeBack() {
+    deleteCleared(true);
+    listed.forEach(Slot::writeBack);
   }
 
   @Override
@@ -73,82 +85,85 @@ final class CachedMap<U, V> extends ObjectCache.Entry {
     listed.clear();
   }
 
-  private void resized() {
-    state.cache.resize(this, state.heapBytes(3 * slots.size() + 1, size));
+  @Override
+  void setSize(long serializedBytes) {
+    size = serializedBytes;
+    mostSlots = Math.max(mostSlots, slots.size());
+    long arrays = (long) ARRAY_BYTES * mostSlots + (long) prefix.length * slots.size();
+    long objects = state.sizes.heapBytes(3 * slots.size() + 4, size);
+    state.cache.resize(this, objects + state.copyBytes(null, size) + arrays);
   }
 
-  private void list(Slot slot) {
-    slot.lastUse = ++uses;
-    if (slot.listedAt == UNLISTED && isCached()) {
-      slot.listedAt = listed.size();
-      listed.add(slot);
-      state.cache.setPending(this, listed.size(), (long) listed.size() * slot.size);
-    }
+  /** Returns whether changes to the map's entries still belong into the rows. */
+  private boolean hasRows() {
+    return isCached() || isCleared;
   }
 
-  private void load() throws IOException {
-    isLoaded = true;
-    isWhole = true;
-    for (RowCursor cursor = state.rows.prefixCursor(row(state.view), BATCH_ROWS); cursor.next(); ) {
-      if (slots.size() == MAX_SLOTS || size > MAX_WHOLE_BYTES) {
-        isWhole = false;
-        break;
+  /** Reads the whole map. If the reading is limited, it ends when the map proves to be large. */
+  private void load(boolean isLimited) {
+    for (RowCursor cursor = cursor(); cursor.next(); ) {
+      byte[] row = cursor.key().copy().array();
+      var unused = read(state.keyOf(prefix, row), row, cursor.value());
+      if (isLimited && (slots.size() > MAX_SLOTS || size > MAX_WHOLE_BYTES)) {
+        isLarge = true;
+        return;
       }
-      var unused = read(cursor.key(), cursor.value());
     }
-    resized();
+    isWhole = true;
   }
 
   /** Returns the entry of a row. If the map has one in memory, that one is at least as new. */
-  private Slot read(RowKey row, ByteRange value) throws IOException {
-    byte[] bytes = Arrays.copyOfRange(row.array(), row.offset(), row.offset() + row.length());
-    U key =
-        state.mapKeys.deserialize(state.input(bytes, prefix.length, bytes.length - prefix.length));
+  private Slot read(U key, byte[] row, ByteRange value) {
     Slot slot = slots.get(key);
     if (slot == null) {
       slot = new Slot(key);
-      DataInputDeserializer in = state.input(value);
-      slot.value = in.readBoolean() ? null : state.values.deserialize(in);
-      slot.stored = state.mayChangeUnseen ? value.toByteArray() : null;
-      slot.row = bytes;
-      slot.setSize(bytes.length + value.length());
+      slot.stored = value.toByteArray();
       slots.put(key, slot);
-    } else if (slot.row != null && !Arrays.equals(slot.row, bytes)) {
-      state.rows.delete(row); // The map was large when it got two equal keys with different bytes.
+      state.sizes.known(slot, row.length - prefix.length + value.length());
     }
-    slot.lastUse = ++uses;
+    if (slot.row == null) {
+      slot.row = row;
+    } else if (!Arrays.equals(slot.row, row)) {
+      delete(row); // The map was large when it got two equal keys with different bytes.
+    }
+    slot.lastAccess = ++accesses;
     return slot;
   }
 
-  Map.@Nullable Entry<U, V> find(U key) throws IOException {
+  @Nullable Slot find(U key) {
     Slot slot = slots.get(key);
     if (slot != null || isWhole) {
       return slot;
     }
     makeRoom();
-    byte[] bytes = rowOf(key);
-    RowKey row = new RowKey().set(keyGroup, bytes, 0, prefix.length, bytes.length);
-    ByteRange value = state.rows.get(row);
-    slot = value == null ? null : read(row, value);
-    resized();
-    return slot;
+    byte[] row = state.possibleRow(prefix, key);
+    ByteRange value = row == null ? null : state.rows.get(rowKey(row));
+    if (row != null && value != null) {
+      U stored =
+          state.keyOf(prefix, row); // The operator may reuse the object that it has asked with.
+      if (isLarge || Objects.equals(stored, key)) {
+        return read(stored, row, value);
+      }
+    }
+    if (!state.hasPlainKeys && !isLarge) {
+      load(true);
+    }
+    return slots.get(key);
+  }
+
+  /** Returns the entry that a change must go to, and reads no row if the key's bytes suffice. */
+  private @Nullable Slot findForChange(U key) {
+    return state.hasPlainKeys || isLarge ? slots.get(key) : find(key);
   }
 
   void put(U key, @Nullable V value) {
-    Slot slot = slots.get(key);
+    Slot slot = findForChange(key);
     if (slot == null) {
       makeRoom();
       slot = new Slot(key);
-      slot.setSize(
-          prefix.length
-              + (value == null ? 0 : state.estimate(value, state.values))
-              + state.keyBytes(key));
       slots.put(key, slot);
-      resized();
     }
-    slot.value = value;
-    slot.isChanged = true;
-    list(slot);
+    slot.set(value);
   }
 
   /** Drops the older half of the entries from memory if there are too many. */
@@ -156,144 +171,198 @@ final class CachedMap<U, V> extends ObjectCache.Entry {
     if (slots.size() < MAX_SLOTS && (size < 2 * MAX_WHOLE_BYTES || slots.size() < 2)) {
       return;
     }
+    deleteCleared(true);
     isWhole = false;
-    int[] ages = slots.values().stream().mapToInt(slot -> uses - slot.lastUse).sorted().toArray();
-    try {
-      for (Iterator<Slot> all = slots.values().iterator(); all.hasNext(); ) {
-        Slot slot = all.next();
-        if (uses - slot.lastUse >= ages[ages.length / 2]) {
-          if (slot.listedAt != UNLISTED) {
-            slot.writeBack();
-            mayHaveRewritten = true;
-          }
-          all.remove();
-          forget(slot);
-        }
+    isLarge = true;
+    int[] ages = slots.values().stream().mapToInt(Slot::age).sorted().toArray();
+    for (Iterator<Slot> all = slots.values().iterator(); all.hasNext(); ) {
+      Slot slot = all.next();
+      if (slot.age() >= ages[ages.length / 2]) {
+        slot.writeBack();
+        all.remove();
+        slot.forget();
       }
-    } catch (IOException e) {
-      throw new FlinkRuntimeException("cannot serialize an entry of a map state", e);
     }
   }
 
-  private void forget(Slot slot) {
-    slot.isGone = true;
-    slot.setSize(0);
-    if (slot.listedAt != UNLISTED) {
-      Slot last = listed.get(listed.size() - 1);
-      listed.set(slot.listedAt, last);
-      last.listedAt = slot.listedAt;
-      listed.remove(listed.size() - 1);
-      slot.listedAt = UNLISTED;
+  private void delete(byte @Nullable [] row) {
+    if (row != null && (hasRows() || !isWhole)) {
+      writes++;
+      state.rows.delete(rowKey(row));
     }
   }
 
-  /** Deletes the row of an entry that has been taken out of {@link #slots}. */
-  private void removed(Slot slot) {
-    forget(slot);
-    if (slot.row != null) {
-      state.rows.delete(slot.rowKey(slot.row));
-    }
-    resized();
-  }
-
-  void remove(U key) throws IOException {
-    mayHaveRewritten = true;
-    Slot slot = slots.remove(key);
+  void remove(U key) {
+    Slot slot = findForChange(key);
     if (slot != null) {
-      removed(slot);
+      slots.remove(slot.key);
+      slot.forget();
     }
-    if (!isWhole && (slot == null || slot.row == null)) {
-      byte[] bytes = rowOf(key);
-      state.rows.delete(state.view.set(keyGroup, bytes, 0, prefix.length, bytes.length));
-    }
-  }
-
-  /** Reads the map, or the beginning of a large one, unless that has been done. */
-  void ensureLoaded() {
-    try {
-      if (!isLoaded) {
-        load();
-      }
-    } catch (IOException e) {
-      throw new FlinkRuntimeException("cannot deserialize an entry of a map state", e);
-    }
+    delete(
+        slot != null && slot.row != null
+            ? slot.row
+            : isWhole ? null : state.possibleRow(prefix, key));
   }
 
   boolean isEmpty() {
-    return slots.isEmpty() && (isWhole || !state.rows.prefixCursor(row(state.view), 1).next());
+    if (slots.isEmpty() && !isWhole) {
+      isWhole = !state.rows.prefixCursor(row(state.view), 1).next();
+    }
+    return slots.isEmpty() && isWhole;
   }
 
-  /** Deletes all rows, and leaves the cache. The map need not have been loaded. */
+  /**
+   * Deletes all rows, and leaves the cache. As on Flink, a view that the operator has got keeps the
+   * entries. The view of a large map needs the rows for that, so they stay until the call ends, and
+   * an empty map hides them.
+   */
   void clear() {
-    for (Slot slot : slots.values()) {
-      slot.isGone = true;
-      if (isWhole && slot.row != null) {
-        state.rows.delete(slot.rowKey(slot.row));
-      }
+    state.cache.remove(this);
+    isCleared = !isWhole && viewedAtKey == state.keys.changes();
+    CachedMap<U, V> hidden = isCleared ? this : cleared;
+    cleared = null;
+    if (hidden == null) {
+      deleteRows();
+      return;
     }
-    if (!isWhole) {
-      for (RowCursor cursor = state.rows.prefixCursor(CachedMap.this.row(state.view), BATCH_ROWS);
-          cursor.next(); ) {
+    CachedMap<U, V> empty = state.entry();
+    empty.isWhole = true;
+    empty.cleared = hidden;
+    state.cache.setPending(empty, 1, 0, 0);
+    state.cache.afterCall(empty, () -> empty.deleteCleared(false));
+  }
+
+  /** Deletes the hidden rows. During the operator's call, their map must first read them all. */
+  private void deleteCleared(boolean isInCall) {
+    CachedMap<U, V> hidden = cleared;
+    if (hidden != null) {
+      cleared = null;
+      if (isInCall) {
+        hidden.load(false);
+      }
+      hidden.deleteRows();
+      hidden.isCleared = false;
+    }
+  }
+
+  private void deleteRows() {
+    if (isWhole) {
+      for (Slot slot : slots.values()) {
+        if (slot.row != null) {
+          state.rows.delete(rowKey(slot.row));
+        }
+      }
+    } else {
+      for (RowCursor cursor = cursor(); cursor.next(); ) {
         state.rows.delete(cursor.key());
       }
     }
-    settle();
-    state.cache.remove(this);
   }
 
-  <T extends @Nullable Object> Iterator<T> iterator(Function<Map.Entry<U, V>, T> part) {
-    return isWhole ? new InMemory<>(part) : new InRows<>(part);
+  /** Returns a part of each entry. */
+  <T extends @Nullable Object> Iterable<T> view(Function<Map.Entry<U, V>, T> part) {
+    viewedAtKey = state.keys.changes();
+    if (!isWhole && !isLarge) {
+      load(true);
+    }
+    return () -> new Parts<>(part);
   }
 
   /** One entry of a map. */
-  private final class Slot implements Map.Entry<U, V> {
+  final class Slot extends Sizes.Sized implements Map.Entry<U, V> {
     private final U key;
     private @Nullable V value;
 
-    /** The key of the row, with its prefix, or null if no row has been written. */
+    /** The key of the row, with its prefix, or null if no row has been read or written. */
     private byte @Nullable [] row;
 
-    /** The row's value, if the object may change unseen. */
+    /** The row's value, if it has not been deserialized or the object may change unseen. */
     private byte @Nullable [] stored;
 
     /** The position in {@link #listed}. */
     private int listedAt = UNLISTED;
 
-    private int size;
-    private int lastUse;
+    private int lastAccess;
+    private boolean hasValue;
     private boolean isChanged;
     private boolean isGone;
 
-    Slot(U key) {
+    private Slot(U key) {
       this.key = key;
     }
 
-    private RowKey rowKey(byte[] bytes) {
-      return state.view.set(keyGroup, bytes, 0, prefix.length, bytes.length);
+    private int age() {
+      return accesses - lastAccess;
     }
 
-    private void writeBack() throws IOException {
-      if (isGone || !(isChanged || state.mayChangeUnseen)) {
+    @Override
+    void serialize() throws IOException {
+      state.mapKeys.serialize(key, state.out);
+      state.ofRows.serialize(value, state.out);
+    }
+
+    private void writeBack() {
+      if (listedAt == UNLISTED || !(isChanged || state.mayChangeUnseen)) {
         return;
       }
-      byte[] bytes = row == null ? rowOf(key) : row;
-      row = bytes;
-      state.out.clear();
-      state.out.writeBoolean(value == null);
-      if (value != null) {
-        state.values.serialize(value, state.out);
-      }
-      if (isChanged || !state.isOutput(stored)) {
-        stored = state.mayChangeUnseen ? state.out.getCopyOfBuffer() : null;
+      try {
+        byte[] bytes = row == null ? state.rowOf(prefix, key) : row;
+        row = bytes;
+        state.out.clear();
+        state.ofRows.serialize(value, state.out);
+        if (!state.isOutput(stored)) {
+          stored = state.mayChangeUnseen ? state.out.getCopyOfBuffer() : null;
+          writes++;
+          state.writeBackOutput(rowKey(bytes));
+        }
         isChanged = false;
-        setSize(bytes.length + state.out.length());
-        state.writeBackOutput(rowKey(bytes));
+        state.sizes.known(this, bytes.length - prefix.length + state.out.length());
+      } catch (IOException e) {
+        throw CachedMapState.failed(e);
       }
     }
 
-    private void setSize(int serializedBytes) {
-      CachedMap.this.size += serializedBytes - size;
+    @Override
+    void setSize(long serializedBytes) {
+      CachedMap.this.setSize(CachedMap.this.size + serializedBytes - size);
       size = serializedBytes;
+      stored = stored != null && stored.length > size ? null : stored; // The value has shrunk.
+    }
+
+    private void set(@Nullable V newValue) {
+      value = newValue;
+      hasValue = true;
+      isChanged = true;
+      stored = null;
+      used();
+    }
+
+    private void used() {
+      lastAccess = ++accesses;
+      if (!isGone && hasRows()) {
+        state.sizes.used(this);
+        if (listedAt == UNLISTED) {
+          listedAt = listed.size();
+          listed.add(this);
+          long bytes = listed.size() * size;
+          state.cache.setPending(
+              CachedMap.this, listed.size(), row == null ? bytes : 0, row == null ? 0 : bytes);
+        }
+      }
+    }
+
+    /** Notes that the entry has been taken out of {@link #slots}. */
+    private void forget() {
+      CachedMap.this.setSize(CachedMap.this.size - size);
+      isGone = true;
+      state.sizes.forget(this);
+      if (listedAt != UNLISTED) {
+        Slot last = listed.get(listed.size() - 1);
+        listed.set(listedAt, last);
+        last.listedAt = listedAt;
+        listed.remove(listed.size() - 1);
+        listedAt = UNLISTED;
+      }
     }
 
     @Override
@@ -303,20 +372,26 @@ final class CachedMap<U, V> extends ObjectCache.Entry {
 
     @Override
     public @Nullable V getValue() {
-      if (state.mayChangeUnseen && !isGone) {
-        list(this);
+      if (!hasValue && stored != null) {
+        try {
+          value = state.ofRows.deserialize(state.input(stored, 0, stored.length));
+        } catch (IOException e) {
+          throw CachedMapState.failed(e);
+        }
+        hasValue = true;
+        stored = state.mayChangeUnseen ? stored : null;
+      }
+      if (state.mayChangeUnseen) {
+        used();
       }
       return value;
     }
 
     @Override
     public @Nullable V setValue(@Nullable V newValue) {
-      V before = value;
-      value = newValue;
-      if (!isGone) {
-        isChanged = true;
-        list(this);
-      } else if (!isWhole) {
+      V before = getValue();
+      set(newValue);
+      if (isGone && !isWhole && hasRows()) {
         put(key, newValue); // The entry was dropped from memory while the operator held it.
       }
       return before;
@@ -326,90 +401,34 @@ final class CachedMap<U, V> extends ObjectCache.Entry {
     public boolean equals(Object other) {
       return other instanceof Map.Entry<?, ?> entry
           && Objects.equals(key, entry.getKey())
-          && Objects.equals(value, entry.getValue());
+          && Objects.equals(getValue(), entry.getValue());
     }
 
     @Override
     public int hashCode() {
-      return Objects.hashCode(key) ^ Objects.hashCode(value);
+      return Objects.hashCode(key) ^ Objects.hashCode(getValue());
     }
   }
 
-  /** Iterates over a map that is in memory as a whole. */
-  private final class InMemory<T extends @Nullable Object> implements Iterator<T> {
+  /** Iterates over a part of each entry. */
+  private final class Parts<T extends @Nullable Object> implements Iterator<T> {
+    private final boolean isInMemory = isWhole;
+    private final Iterator<Slot> all = isWhole ? slots.values().iterator() : new Scan().iterator();
     private final Function<Map.Entry<U, V>, T> part;
-    private final Iterator<Slot> slots;
     private @Nullable Slot returned;
 
-    InMemory(Function<Map.Entry<U, V>, T> part) {
+    Parts(Function<Map.Entry<U, V>, T> part) {
       this.part = part;
-      this.slots = CachedMap.this.slots.values().iterator();
     }
 
     @Override
     public boolean hasNext() {
-      return slots.hasNext();
+      return all.hasNext();
     }
 
     @Override
     public T next() {
-      returned = slots.next();
-      return part.apply(returned);
-    }
-
-    @Override
-    public void remove() {
-      slots.remove();
-      if (isCached()) {
-        removed(Objects.requireNonNull(returned));
-      }
-    }
-  }
-
-  /** Iterates over the rows of a large map. */
-  private final class InRows<T extends @Nullable Object> implements Iterator<T> {
-    private final Function<Map.Entry<U, V>, T> part;
-    private final RowCursor cursor;
-    private boolean hasMoved;
-    private boolean hasRow;
-    private @Nullable Slot returned;
-
-    InRows(Function<Map.Entry<U, V>, T> part) {
-      this.part = part;
-      try {
-        CachedMap.this.writeBack();
-      } catch (IOException e) {
-        throw new FlinkRuntimeException("cannot serialize an entry of a map state", e);
-      }
-      this.cursor = state.rows.prefixCursor(CachedMap.this.row(new RowKey()), BATCH_ROWS);
-    }
-
-    @Override
-    public boolean hasNext() {
-      while (!hasMoved) {
-        hasRow = cursor.next();
-        hasMoved = !hasRow || value() != null;
-      }
-      return hasRow;
-    }
-
-    private @Nullable ByteRange value() {
-      return mayHaveRewritten ? state.rows.get(cursor.key()) : cursor.value();
-    }
-
-    @Override
-    public T next() {
-      if (!hasNext()) {
-        throw new NoSuchElementException();
-      }
-      hasMoved = false;
-      try {
-        makeRoom();
-        returned = read(cursor.key(), Objects.requireNonNull(value(), "the entry was removed"));
-      } catch (IOException e) {
-        throw new FlinkRuntimeException("cannot deserialize an entry of a map state", e);
-      }
-      resized();
+      returned = all.next();
       return part.apply(returned);
     }
 
@@ -418,9 +437,54 @@ final class CachedMap<U, V> extends ObjectCache.Entry {
       if (returned == null) {
         throw new IllegalStateException("the iterator has no entry to remove");
       }
-      slots.remove(returned.key);
-      removed(returned);
+      if (isInMemory) {
+        all.remove();
+        returned.forget();
+        delete(returned.row);
+      } else {
+        CachedMap.this.remove(returned.key);
+      }
       returned = null;
+    }
+  }
+
+  /** Finds the entries of a large map: first those that have no row yet, and then the rows. */
+  private final class Scan {
+    private final Set<U> unwritten =
+        listed.stream().filter(slot -> slot.row == null).map(Slot::getKey).collect(toSet());
+    private final int writesBefore = writes;
+    private Iterator<U> keys = unwritten.iterator();
+    private @Nullable RowCursor cursor = cursor();
+    private byte[] lastRow = {};
+
+    Iterator<Slot> iterator() {
+      return Stream.generate(this::next).takeWhile(Objects::nonNull).iterator();
+    }
+
+    private @Nullable Slot next() {
+      Slot slot = null;
+      while (slot == null && (keys.hasNext() || cursor != null)) {
+        if (keys.hasNext()) {
+          slot = find(keys.next());
+        } else if (isWhole) { // The map has been read because its rows had to go.
+          cursor = null;
+          keys =
+              slots.values().stream().filter(this::isAhead).map(Slot::getKey).toList().iterator();
+        } else if (cursor != null && cursor.next()) {
+          makeRoom(); // This may delete expired rows.
+          lastRow = cursor.key().copy().array();
+          U key = state.keyOf(prefix, lastRow);
+          ByteRange value = writes == writesBefore ? cursor.value() : state.rows.get(cursor.key());
+          slot = value == null || unwritten.contains(key) ? null : read(key, lastRow, value);
+        } else {
+          cursor = null;
+        }
+      }
+      return slot;
+    }
+
+    private boolean isAhead(Slot slot) {
+      return !unwritten.contains(slot.key) && Arrays.compareUnsigned(slot.row, lastRow) > 0;
     }
   }
 }

@@ -2,10 +2,13 @@ package io.cairn.flink.adapter.state;
 
 import io.cairn.api.bare.RowKey;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.function.Function;
 import org.apache.flink.api.common.typeutils.TypeSerializer;
 import org.apache.flink.api.common.typeutils.base.MapSerializer;
+import org.apache.flink.api.java.tuple.Tuple2;
+import org.apache.flink.api.java.typeutils.runtime.TupleSerializerBase;
 import org.apache.flink.util.FlinkRuntimeException;
 import org.jspecify.annotations.Nullable;
 
@@ -14,64 +17,91 @@ final class CachedMapState<K, N, U, V> extends CachedState<K, N, Map<U, V>, Cach
     implements MapViews<K, N, U, V> {
 
   final TypeSerializer<U> mapKeys;
-  final TypeSerializer<V> values;
   final boolean mayChangeUnseen;
-  private final RowMapState<K, N, U, V> ofRows;
-  private int keySamples;
-  private int usualKeyBytes;
+  final Sizes sizes;
+  final RowMapState<K, N, U, V> ofRows;
+
+  /** Whether a map lacks a key if no row has the key's bytes. SQL relies on that with RocksDB. */
+  final boolean hasPlainKeys;
 
   CachedMapState(Parts<K, N, Map<U, V>> parts, Caching caching) {
     super(parts, caching);
     rows.skipReadCache();
     this.mapKeys = ((MapSerializer<U, V>) serializer).getKeySerializer();
-    this.values = ((MapSerializer<U, V>) serializer).getValueSerializer();
+    TypeSerializer<V> values = ((MapSerializer<U, V>) serializer).getValueSerializer();
+    this.hasPlainKeys = !isWatched || isPlain(mapKeys);
     this.mayChangeUnseen = isWatched && !values.isImmutableType();
     this.ofRows = new RowMapState<>(parts, null);
+    this.sizes = new Sizes(this, in -> Tuple2.of(mapKeys.deserialize(in), ofRows.deserialize(in)));
   }
 
-  /** Returns the serialized size of a key, or that of a recent one. */
-  int keyBytes(U key) {
-    if (keySamples++ % SAMPLE_EVERY == 0) {
-      out.clear();
-      try {
-        mapKeys.serialize(key, out);
-      } catch (IOException e) {
-        throw new FlinkRuntimeException("cannot serialize a key of a map state", e);
-      }
-      usualKeyBytes = out.length();
+  /** Returns whether equal objects are known to have equal bytes. */
+  private static boolean isPlain(TypeSerializer<?> type) {
+    if (type instanceof TupleSerializerBase<?> tuple) {
+      return tuple.getTupleClass().getPackage() == Tuple2.class.getPackage()
+          && Arrays.stream(tuple.getFieldSerializers()).allMatch(CachedMapState::isPlain);
     }
-    return usualKeyBytes;
+    return type.isImmutableType()
+        && type.getClass().getPackage() == MapSerializer.class.getPackage();
+  }
+
+  byte[] rowOf(byte[] prefix, U mapKey) throws IOException {
+    out.clear();
+    out.write(prefix);
+    mapKeys.serialize(mapKey, out);
+    return out.getCopyOfBuffer();
+  }
+
+  /** Returns the row that a key would have, or null if no row can have it. */
+  byte @Nullable [] possibleRow(byte[] prefix, U mapKey) {
+    try {
+      return rowOf(prefix, mapKey);
+    } catch (IOException | RuntimeException unserializable) {
+      return null; // Flink's heap backend can be asked for any key, such as null.
+    }
+  }
+
+  U keyOf(byte[] prefix, byte[] row) {
+    try {
+      return mapKeys.deserialize(input(row, prefix.length, row.length - prefix.length));
+    } catch (IOException e) {
+      throw failed(e);
+    }
+  }
+
+  static FlinkRuntimeException failed(IOException cause) {
+    return new FlinkRuntimeException("cannot read or write an entry of a map state", cause);
   }
 
   @Override
   CachedMap<U, V> newEntry() {
-    return new CachedMap<>(this);
+    return new CachedMap<>(this, !rows.mayHavePrefix(missingRow()));
   }
 
   @Override
-  public @Nullable V get(U mapKey) throws IOException {
-    Map.Entry<U, V> slot = map().find(mapKey);
+  public @Nullable V get(U mapKey) {
+    Map.Entry<U, V> slot = entry().find(mapKey);
     return slot == null ? null : slot.getValue();
   }
 
   @Override
-  public boolean contains(U mapKey) throws IOException {
-    return map().find(mapKey) != null;
+  public boolean contains(U mapKey) {
+    return entry().find(mapKey) != null;
   }
 
   @Override
   public void put(U mapKey, @Nullable V value) {
-    map().put(mapKey, value);
+    entry().put(mapKey, value);
   }
 
   @Override
-  public void remove(U mapKey) throws IOException {
-    map().remove(mapKey);
+  public void remove(U mapKey) {
+    entry().remove(mapKey);
   }
 
   @Override
   public boolean isEmpty() {
-    return map().isEmpty();
+    return entry().isEmpty();
   }
 
   @Override
@@ -79,16 +109,9 @@ final class CachedMapState<K, N, U, V> extends CachedState<K, N, Map<U, V>, Cach
     entry().clear();
   }
 
-  private CachedMap<U, V> map() {
-    CachedMap<U, V> map = entry();
-    map.ensureLoaded();
-    return map;
-  }
-
   @Override
   public <T extends @Nullable Object> Iterable<T> view(Function<Map.Entry<U, V>, T> part) {
-    CachedMap<U, V> map = map();
-    return () -> map.iterator(part);
+    return entry().view(part);
   }
 
   @Override

@@ -3,8 +3,7 @@ package io.cairn.flink.adapter.state;
 import io.cairn.api.bare.RowKey;
 import java.io.IOException;
 import java.util.Objects;
-import org.apache.flink.api.common.typeutils.TypeSerializer;
-import org.apache.flink.util.FlinkRuntimeException;
+import org.apache.flink.core.memory.DataOutputSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class CachedState<K, N, V, E extends ObjectCache.Entry> extends RowState<K, N, V> {
 
-  /** One in this many objects is serialized only to learn its size. */
-  static final int SAMPLE_EVERY = 64;
+  static final byte[] NOTHING = {};
+
+  /** A larger buffer is dropped with an entry, because the cache does not count it. */
+  private static final int KEPT_BYTES = 32 << 10;
 
   final ObjectCache cache;
   final RowKey view = new RowKey();
@@ -34,9 +35,6 @@ abstract class CachedState<K, N, V, E extends ObjectCache.Entry> extends RowStat
   private @Nullable N lastNamespace;
   private RowKey searched = view;
   private int searchedHash;
-  private int untilSample;
-  private int samples;
-  private int usualBytes;
 
   /**
    * How a state is cached.
@@ -48,7 +46,6 @@ abstract class CachedState<K, N, V, E extends ObjectCache.Entry> extends RowStat
   CachedState(Parts<K, N, V> parts, Caching caching) {
     super(parts);
     this.cache = caching.cache();
-
     this.isWatched = !caching.announcesChanges();
     this.hasImmutableNamespaces = parts.namespaces().isImmutableType();
   }
@@ -68,13 +65,12 @@ abstract class CachedState<K, N, V, E extends ObjectCache.Entry> extends RowStat
     E entry = last;
     if (entry != null
         && lastKey == keys.changes()
-        && entry.isCached()
         && hasImmutableNamespaces
         && Objects.equals(lastNamespace, namespace())) {
       return entry;
     }
     searched = uncheckedRow();
-    searchedHash = ObjectCache.hash(searched, salt);
+    searchedHash = ByteHash.of(searched.array(), searched.offset(), searched.length()) + salt;
     entry = (E) cache.find(this, searched, searchedHash);
     return entry == null ? null : remember(entry);
   }
@@ -98,43 +94,21 @@ abstract class CachedState<K, N, V, E extends ObjectCache.Entry> extends RowStat
     return entry;
   }
 
+  /** Returns the heap of the copy of a row's value that an entry keeps, or will keep. */
+  final long copyBytes(byte @Nullable [] stored, long size) {
+    return stored != null ? stored.length : isWatched ? size : 0;
+  }
+
+  /** Lets go of an entry that leaves the cache, and of the buffers that it may have filled. */
+  final void forget(ObjectCache.Entry entry) {
+    last = last == entry ? null : last;
+    var unused = input(NOTHING, 0, 0);
+    out = out.getSharedBuffer().length > KEPT_BYTES ? new DataOutputSerializer(USUAL_BYTES) : out;
+  }
+
   /** Sets a row's value to the content of {@link #out}, past the cache of the table. */
   final void writeBackOutput(RowKey row) throws IOException {
     rows.putUncached(row, out.getSharedBuffer(), 0, out.length());
     written();
-  }
-
-  /** Returns whether the next object should be {@linkplain #measure measured}. */
-  final boolean isSampleDue() {
-    return --untilSample < 0;
-  }
-
-  /** Returns the serialized size of an object, and lets it count for {@link #usualBytes}. */
-  final <T> int measure(T object, TypeSerializer<T> objects) {
-    untilSample = Math.min(SAMPLE_EVERY, samples / 2);
-    samples = Math.min(2 * SAMPLE_EVERY, samples + 1);
-    out.clear();
-    try {
-      objects.serialize(object, out);
-    } catch (IOException e) {
-      throw new FlinkRuntimeException("cannot serialize a value of a state", e);
-    }
-    usualBytes += (out.length() - usualBytes) / Math.min(samples, 4);
-    return out.length();
-  }
-
-  /** Returns the serialized size of an object, or that of recent ones. */
-  final <T> int estimate(T object, TypeSerializer<T> objects) {
-    return isSampleDue() ? measure(object, objects) : usualBytes;
-  }
-
-  final int usualBytes() {
-    return usualBytes;
-  }
-
-  /** Returns the estimated heap of objects, with the copy of their bytes that may be kept. */
-  final long heapBytes(int objects, long serializedBytes) {
-    return (long) objects * ObjectCache.OVERHEAD_BYTES / 2
-        + serializedBytes * (ObjectCache.INFLATION + (isWatched ? 1 : 0));
   }
 }

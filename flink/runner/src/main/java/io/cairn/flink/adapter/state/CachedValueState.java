@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Implements value state with the behaviour of Flink's heap backend. */
 final class CachedValueState<K, N, V> extends CachedState<K, N, V, CachedValueState<K, N, V>.Value>
     implements InternalValueState<K, N, V> {
+  private final Sizes sizes = new Sizes(this, serializer::deserialize);
   private final boolean mayChangeUnseen;
   private final @Nullable V defaultValue;
 
@@ -23,7 +24,6 @@ final class CachedValueState<K, N, V> extends CachedState<K, N, V, CachedValueSt
 
     private boolean mayBeStored = true;
     private boolean isChanged;
-    private int size;
 
     /**
      * Whether the operator has stored the same object again, which it may have changed. SQL's ranks
@@ -41,32 +41,34 @@ final class CachedValueState<K, N, V> extends CachedState<K, N, V, CachedValueSt
         return;
       }
       out.clear();
-      serializer.serialize(object, out);
+      serialize();
       if (isChanged || !isOutput(stored)) {
         stored = isCompared ? out.getCopyOfBuffer() : null;
-        setSize(out.length());
         writeBackOutput(row(view));
         mayBeStored = true;
         isChanged = false;
       }
       isStoredAgain = false;
+      sizes.known(this, out.length());
     }
 
     @Override
-    void settle() {}
-
-    private void setSize(int serializedBytes) {
-      size = serializedBytes;
-      cache.resize(this, heapBytes(1, size) + (stored == null || isWatched ? 0 : stored.length));
+    void serialize() throws IOException {
+      serializer.serialize(object, out);
     }
 
-    private void used(V current) {
-      if (isSampleDue()) {
-        setSize(measure(current, serializer));
-      } else if (size == 0) {
-        setSize(usualBytes());
+    @Override
+    void setSize(long serializedBytes) {
+      size = serializedBytes;
+      cache.resize(this, sizes.heapBytes(1, size) + copyBytes(stored, size));
+      if (isPending()) {
+        cache.setPending(this, 1, 0, size);
       }
-      cache.setPending(this, 1, size);
+    }
+
+    private void used() {
+      cache.setPending(this, 1, 0, size);
+      sizes.used(this);
     }
   }
 
@@ -94,11 +96,11 @@ final class CachedValueState<K, N, V> extends CachedState<K, N, V, CachedValueSt
       if (stored != null) {
         entry.object = serializer.deserialize(input(stored));
         entry.stored = mayChangeUnseen ? stored.toByteArray() : null;
-        entry.setSize(stored.length());
+        sizes.known(entry, stored.length());
       }
     }
     if (mayChangeUnseen && entry.object != null) {
-      entry.used(entry.object);
+      entry.used();
     }
     return entry.object;
   }
@@ -119,7 +121,7 @@ final class CachedValueState<K, N, V> extends CachedState<K, N, V, CachedValueSt
     entry.isStoredAgain |= isSame;
     entry.isChanged |= !isSame;
     entry.object = object;
-    entry.used(object);
+    entry.used();
   }
 
   @Override
@@ -132,8 +134,7 @@ final class CachedValueState<K, N, V> extends CachedState<K, N, V, CachedValueSt
     if (entry.mayBeStored) {
       rows.delete(entry.row(view));
     }
-    entry.object = null;
-    entry.stored = null;
+    sizes.forget(entry);
     cache.remove(entry);
   }
 }

@@ -4,7 +4,10 @@ import io.cairn.api.bare.HeapShare;
 import io.cairn.api.bare.RowKey;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
+import org.apache.flink.util.function.ThrowingRunnable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,11 +28,8 @@ final class ObjectCache {
   /** Writing this many bytes takes as long as writing a further row. */
   private static final int BYTES_PER_ROW = 512;
 
-  /** An estimate of the heap that an entry, an element or a mapping takes, however small it is. */
+  /** An estimate of the heap that an entry takes, however small it is. */
   static final int OVERHEAD_BYTES = 120;
-
-  /** An estimate of how much larger objects are than their serialized form. */
-  static final int INFLATION = 3;
 
   /** After growing by this much, the cache asks again how large it may be. */
   private static final int STEP_BYTES = 256 << 10;
@@ -40,42 +40,49 @@ final class ObjectCache {
   /** This many entries may always be pending, or a large one would be written for each record. */
   private static final int FEW_ENTRIES = 4;
 
+  private static final int MAX_ENTRY_ROWS = PendingLimit.USUAL_ROWS / FEW_ENTRIES;
+
   private final HeapShare share;
   private final EntryIndex index = new EntryIndex();
+  private final Map<Object, ThrowingRunnable<IOException>> afterCall = new LinkedHashMap<>();
 
-  // The pending entries form a linked list, so that one that is removed can leave the heap at once.
-  private @Nullable Entry oldestPending;
-  private @Nullable Entry newestPending;
+  /** Joins the ends of the list of pending entries, which a removed one can leave at once. */
+  private final Entry ends = new Entry();
+
   private int pendingEntries;
-
   private int hand;
+  private int snapshots;
   private long bytes;
   private long checkAtBytes;
+  private long allowedBytes;
   private long pendingRows;
   private int mostPendingRows = PendingLimit.USUAL_ROWS;
 
   /** The state of one key and namespace. */
-  abstract static class Entry {
-    private static final byte[] NO_PREFIX = {};
-
-    byte[] prefix = NO_PREFIX;
+  static class Entry extends Sizes.Sized {
+    byte[] prefix = CachedState.NOTHING;
     int keyGroup;
-    private @Nullable Object owner;
-    private @Nullable Entry older;
-    private @Nullable Entry newer;
+    private @Nullable CachedState<?, ?, ?, ?> owner;
+    private Entry older = this;
+    private Entry newer = this;
     private long handle;
     private long bytes;
     private int pendingRows;
+    private int writtenEarlyAfter = -1;
     private boolean isUsed;
 
     /** Makes the rows equal to the objects. The operator may go on changing them afterwards. */
-    abstract void writeBack() throws IOException;
+    void writeBack() throws IOException {}
 
     /** Notes that the operator has no object any more that it may change without saying so. */
-    abstract void settle();
+    void settle() {}
 
     final boolean isCached() {
       return owner != null;
+    }
+
+    final boolean isPending() {
+      return pendingRows > 0;
     }
 
     final boolean isFor(Object state, RowKey row) {
@@ -94,10 +101,6 @@ final class ObjectCache {
     this.share = share;
   }
 
-  static int hash(RowKey row, int salt) {
-    return ByteHash.of(row.array(), row.offset(), row.length()) + salt;
-  }
-
   /** Returns a state's entry for a prefix, or null. */
   @Nullable Entry find(Object owner, RowKey row, int hash) {
     Entry entry = index.find(owner, row, hash);
@@ -107,7 +110,7 @@ final class ObjectCache {
     return entry;
   }
 
-  void add(Object owner, RowKey row, int hash, Entry entry) {
+  void add(CachedState<?, ?, ?, ?> owner, RowKey row, int hash, Entry entry) {
     entry.prefix = Arrays.copyOfRange(row.array(), row.offset(), row.offset() + row.length());
     entry.keyGroup = row.keyGroup();
     entry.owner = owner;
@@ -119,9 +122,10 @@ final class ObjectCache {
   /** Forgets an entry without writing it back. */
   void remove(Entry entry) {
     index.remove(entry.handle);
+    Objects.requireNonNull(entry.owner).forget(entry);
     entry.owner = null;
     bytes -= entry.bytes;
-    if (entry.pendingRows > 0) {
+    if (entry.isPending()) {
       unlink(entry);
     }
   }
@@ -133,14 +137,19 @@ final class ObjectCache {
     entry.bytes = all;
   }
 
-  /** Notes that an entry must be written back, with about this many rows and bytes in all. */
-  void setPending(Entry entry, int rows, long serializedBytes) {
-    int cost =
-        (int)
-            Math.min(
-                PendingLimit.USUAL_ROWS / FEW_ENTRIES,
-                Math.max(1, rows + serializedBytes / BYTES_PER_ROW));
-    if (entry.pendingRows == 0) {
+  /**
+   * Notes that an entry must be written back, with about this many rows in all.
+   *
+   * @param rewrittenBytes the size of the values that replace stored ones. It stops counting once
+   *     the entry has been written early, or large values would be written for most records.
+   */
+  void setPending(Entry entry, int rows, long newBytes, long rewrittenBytes) {
+    if (!entry.isCached()) {
+      return;
+    }
+    long written = newBytes + (entry.writtenEarlyAfter == snapshots ? 0 : rewrittenBytes);
+    int cost = (int) Math.min(MAX_ENTRY_ROWS, Math.max(1, rows + written / BYTES_PER_ROW));
+    if (!entry.isPending()) {
       link(entry);
     }
     pendingRows += cost - entry.pendingRows;
@@ -148,39 +157,44 @@ final class ObjectCache {
   }
 
   private void link(Entry entry) {
-    entry.older = newestPending;
-    if (newestPending == null) {
-      oldestPending = entry;
-    } else {
-      newestPending.newer = entry;
-    }
-    newestPending = entry;
+    entry.older = ends.older;
+    entry.newer = ends;
+    ends.older.newer = entry;
+    ends.older = entry;
     pendingEntries++;
   }
 
   private void unlink(Entry entry) {
-    if (entry.older == null) {
-      oldestPending = entry.newer;
-    } else {
-      entry.older.newer = entry.newer;
-    }
-    if (entry.newer == null) {
-      newestPending = entry.older;
-    } else {
-      entry.newer.older = entry.older;
-    }
-    entry.older = null;
-    entry.newer = null;
+    entry.older.newer = entry.newer;
+    entry.newer.older = entry.older;
+    entry.older = ends;
+    entry.newer = ends;
     pendingEntries--;
     pendingRows -= entry.pendingRows;
     entry.pendingRows = 0;
   }
 
+  /** Runs an action before the next eviction or snapshot. Each owner may have one. */
+  void afterCall(Object owner, ThrowingRunnable<IOException> action) {
+    afterCall.put(owner, action);
+  }
+
+  private void endCall() throws IOException {
+    if (!afterCall.isEmpty()) {
+      for (ThrowingRunnable<IOException> action : afterCall.values()) {
+        action.run();
+      }
+      afterCall.clear();
+    }
+  }
+
   /** Brings the cache within its limits. The operator must not be using any of its objects. */
   void trim() throws IOException {
+    endCall();
     if (pendingRows > mostPendingRows) {
       while (pendingRows > mostPendingRows - EARLY_ROWS && pendingEntries > FEW_ENTRIES) {
-        settle(Objects.requireNonNull(oldestPending));
+        ends.newer.writtenEarlyAfter = snapshots;
+        settle(ends.newer);
       }
     }
     if (bytes > checkAtBytes) {
@@ -198,16 +212,20 @@ final class ObjectCache {
   }
 
   private void shrink() throws IOException {
-    long allowed = share.use(bytes);
-    if (bytes > allowed) {
-      long wanted = allowed - Math.min(STEP_BYTES, allowed / 8);
+    allowedBytes = share.use(bytes);
+    if (bytes > allowedBytes) {
+      long wanted = allowedBytes - Math.min(STEP_BYTES, allowedBytes / 8);
       while (bytes > wanted) {
         hand = (hand + 1) % index.positions();
         sweep(index.at(hand));
       }
-      allowed = share.use(bytes);
+      allowedBytes = share.use(bytes);
     }
-    checkAtBytes = Math.min(allowed, bytes + STEP_BYTES);
+    checkAtBytes = Math.min(allowedBytes, bytes + STEP_BYTES);
+  }
+
+  long allowedBytes() {
+    return allowedBytes;
   }
 
   private void sweep(@Nullable Entry entry) throws IOException {
@@ -236,7 +254,7 @@ final class ObjectCache {
   }
 
   private void settle(Entry entry) throws IOException {
-    if (entry.pendingRows > 0) {
+    if (entry.isPending()) {
       entry.writeBack();
       entry.settle();
       unlink(entry);
@@ -245,14 +263,16 @@ final class ObjectCache {
 
   /** Writes all changes, for a snapshot. The operator must not be using any of its objects. */
   void flush() throws IOException {
-    while (oldestPending != null) {
-      settle(oldestPending);
+    endCall();
+    snapshots++;
+    while (ends.newer != ends) {
+      settle(ends.newer);
     }
   }
 
   /** Writes all changes in the middle of the operator's call, so that the rows can be scanned. */
   void writeBack() throws IOException {
-    for (Entry entry = oldestPending; entry != null; entry = entry.newer) {
+    for (Entry entry = ends.newer; entry != ends; entry = entry.newer) {
       entry.writeBack();
     }
   }

@@ -181,7 +181,7 @@ final class PackedMap extends ObjectCache.Entry {
       pair[0] |= CHANGED;
       firstChanged = changedCount++ == 0 ? at : Math.min(firstChanged, at);
       changedBytes += pair.length;
-      state.cache.setPending(this, changedCount, changedBytes);
+      state.cache.setPending(this, changedCount, changedBytes, 0);
     }
     if (isTooLarge()) {
       writeBack();
@@ -322,7 +322,4 @@ final class PackedMap extends ObjectCache.Entry {
     changedCount = 0;
     changedBytes = 0;
   }
-
-  @Override
-  void settle() {}
 }

@@ -55,11 +55,12 @@ final class RowListState<K, N, E> extends RowState<K, N, List<E>>
   @Override
   public @Nullable List<E> getInternal() throws IOException {
     ByteRange stored = rows.get(row());
-    if (stored == null) {
-      return null;
-    }
+    return stored == null ? null : read(input(stored), elements);
+  }
+
+  /** Deserializes a row's value. */
+  static <E> List<E> read(DataInputDeserializer in, TypeSerializer<E> elements) throws IOException {
     List<E> list = new ArrayList<>();
-    DataInputDeserializer in = input(stored);
     while (in.skipBytes(1) == 1) {
       list.add(elements.deserialize(in));
     }

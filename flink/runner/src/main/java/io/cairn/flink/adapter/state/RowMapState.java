@@ -113,7 +113,7 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
   @Override
   public boolean isEmpty() throws IOException {
     PackedMap map = loadedMap();
-    return map != null && map.isWhole() ? map.isEmpty() : !rows.prefixCursor(row(), 1).next();
+    return (map != null && map.isWhole()) ? map.isEmpty() : !rows.prefixCursor(row(), 1).next();
   }
 
   @Override

@@ -29,7 +29,7 @@ abstract class RowState<K, N, V> implements InternalKvState<K, N, V> {
   final Rows rows;
   final KeyBuilder<K> keys;
   final TypeSerializer<V> serializer;
-  final DataOutputSerializer out = new DataOutputSerializer(USUAL_BYTES);
+  DataOutputSerializer out = new DataOutputSerializer(USUAL_BYTES);
 
   private final DataInputDeserializer in = new DataInputDeserializer();
   private final TypeSerializer<N> namespaces;

@@ -45,7 +45,6 @@ final class TtlSweep {
   private final @Nullable TypeSerializer<?> listElements;
   private final long ttlMillis;
   private final TtlTimeProvider clock;
-  private final DataInputDeserializer in = new DataInputDeserializer();
   private int writes;
   private long evictionBegunMillis;
 
@@ -136,7 +135,7 @@ final class TtlSweep {
   }
 
   private void sweep(RowKey row, ByteRange value, long now) throws IOException {
-    in.setBuffer(value.array(), value.offset(), value.length());
+    var in = new DataInputDeserializer(value.array(), value.offset(), value.length());
     if (listElements != null) {
       sweepList(row, value, listElements, now);
     } else if ((layout == StateFormat.Layout.MAP && in.readBoolean())
@@ -151,6 +150,7 @@ final class TtlSweep {
       throws IOException {
     int end = list.offset() + list.length();
     int kept = list.offset();
+    var in = new DataInputDeserializer(list.array(), kept, list.length());
     while (in.skipBytes(1) == 1 && isExpired(in.readLong(), now)) {
       in.setBuffer(list.array(), kept + 1, end - kept - 1);
       var unused = elements.deserialize(in);
