@@ -230,6 +230,9 @@ final class KeyGroupQueue<T> extends AbstractHeapPriorityQueueElement
     if (element.isWritten) {
       shared.rows.delete(rowOf(element.bytes, element.length));
     }
+    if (unwritten.size() > 2 * loaded.size()) {
+      unwritten.removeIf(each -> each.isRemoved || each.isWritten);
+    }
     if (!heap.element().isRemoved) {
       if (heap.size() > 2 * loaded.size()) {
         heap.removeIf(each -> each.isRemoved);

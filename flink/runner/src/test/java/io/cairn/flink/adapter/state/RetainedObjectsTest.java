@@ -12,6 +12,7 @@ import org.apache.flink.api.common.state.MapState;
 import org.apache.flink.api.common.state.MapStateDescriptor;
 import org.apache.flink.api.common.state.ValueStateDescriptor;
 import org.apache.flink.api.common.typeutils.base.IntSerializer;
+import org.apache.flink.api.common.typeutils.base.LongSerializer;
 import org.apache.flink.api.common.typeutils.base.array.BytePrimitiveArraySerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,6 +72,32 @@ final class RetainedObjectsTest {
     }
     assertRetainsAtMost(3);
     assertEquals(3, task.numKeyValueStateEntries());
+  }
+
+  @Test
+  void deletedTimersLeaveTheHeap() throws Exception {
+    var rows = stores.newStore(1).rows().open("timers");
+    var queue =
+        new KeyGroupQueue<>(new KeyGroupQueue.Shared<>(rows, LongSerializer.INSTANCE, 2), 0);
+    queue.allow(100, PendingLimit.MOST_ROWS);
+    for (long time = 0; time < 10_000; time++) {
+      queue.add(time);
+      queue.remove(time - 3);
+    }
+    long bytes = ReachableHeap.bytes(queue);
+    assertTrue(bytes < 10_000, "three timers retain " + bytes + " bytes");
+  }
+
+  @Test
+  void theLastEntryAndItsBuffersLeaveTheHeapWhenItIsEvicted() throws Exception {
+    long empty = ReachableHeap.bytes(task.all, map);
+    task.setCurrentKey("key");
+    map.put(1, new byte[10 * CACHE_BYTES]);
+    task.setCurrentKey("key");
+    assertEquals(10 * CACHE_BYTES, map.get(1).length);
+    task.setCurrentKey("next");
+    long bytes = ReachableHeap.bytes(task.all, map) - empty;
+    assertTrue(bytes < CACHE_BYTES, bytes + " bytes are retained");
   }
 
   @Test
