@@ -61,6 +61,8 @@ import org.apache.flink.runtime.state.internal.InternalKvState;
 import org.apache.flink.runtime.state.memory.ByteStreamStateHandle;
 import org.apache.flink.runtime.state.ttl.TtlTimeProvider;
 import org.apache.flink.runtime.util.OperatorSubtaskDescriptionText;
+import org.apache.flink.streaming.api.operators.KeyedProcessOperator;
+import org.apache.flink.table.runtime.operators.deduplicate.ProcTimeDeduplicateKeepFirstRowFunction;
 import org.apache.flink.util.FileUtils;
 
 /**
@@ -88,6 +90,11 @@ final class Stores extends AbstractStateBackend implements ConfigurableStateBack
 
   /** The time for the TTL in the backends that {@link #task} returns. */
   long nowMillis;
+
+  /**
+   * Whether the backends belong to an operator of SQL, which stores each object that it changes.
+   */
+  boolean isSql;
 
   /** The ways in which state gets from one backend to the next. */
   enum Snapshots {
@@ -160,6 +167,15 @@ final class Stores extends AbstractStateBackend implements ConfigurableStateBack
       own.set(KeyedBackends.OBJECTS, false);
     }
     KeyedBackends backends = new KeyedBackends(store.rows(), own);
+    if (isSql) {
+      backends.watch(
+          new KeyedProcessOperator<>(new ProcTimeDeduplicateKeepFirstRowFunction(0)) {
+            @Override
+            public OperatorID getOperatorID() {
+              return OPERATOR;
+            }
+          });
+    }
     try {
       ClassLoader loader = given.getEnv().getUserCodeClassLoader().asClassLoader();
       for (KeyedStateHandle handle : given.getStateHandles()) {
