@@ -69,7 +69,7 @@ abstract class CachedState<K, N, V, E extends ObjectCache.Entry> extends RowStat
         && Objects.equals(lastNamespace, namespace())) {
       return entry;
     }
-    searched = uncheckedRow();
+    searched = row();
     searchedHash = ByteHash.of(searched.array(), searched.offset(), searched.length()) + salt;
     entry = (E) cache.find(this, searched, searchedHash);
     return entry == null ? null : remember(entry);

@@ -9,11 +9,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.flink.api.common.typeutils.TypeSerializer;
 import org.apache.flink.configuration.CheckpointingOptions;
 import org.apache.flink.configuration.ConfigOption;
 import org.apache.flink.configuration.ConfigOptions;
-import org.apache.flink.configuration.Configuration;
 import org.apache.flink.configuration.ReadableConfig;
 import org.apache.flink.runtime.jobgraph.OperatorID;
 import org.apache.flink.runtime.state.AbstractKeyedStateBackend;
@@ -44,11 +42,6 @@ public final class KeyedBackends {
   private final PendingLimit pendingLimit;
   private final ReadableConfig settings;
   private final Map<OperatorID, RowKeyedBackend<?>> backends = new LinkedHashMap<>();
-
-  /** Creates an instance whose backends have no metrics of their states' latencies and sizes. */
-  public KeyedBackends(RowStore store) {
-    this(store, new Configuration());
-  }
 
   /**
    * Creates an instance.
@@ -110,20 +103,13 @@ public final class KeyedBackends {
     SerializerUpgrade upgrade =
         new SerializerUpgrade(
             catalog, parameters.getOperatorIdentifier(), parameters.getTtlTimeProvider());
-    TypeSerializer<K> keys = upgrade.keys(parameters.getKeySerializer());
     CachedState.Caching caching =
         settings.getOptional(OBJECTS).orElse(!catalog.expectsCopies())
             ? new CachedState.Caching(
                 new ObjectCache(store.newHeapShare()), announcing.contains(operator))
             : null;
     RowKeyedBackend<K> backend =
-        new RowKeyedBackend<>(
-            parameters,
-            keys,
-            settings,
-            catalog,
-            upgrade,
-            new RowKeyedBackend.InMemory(caching, pendingLimit));
+        new RowKeyedBackend<>(parameters, settings, catalog, upgrade, caching, pendingLimit);
     backends.put(operator, backend);
     return backend;
   }

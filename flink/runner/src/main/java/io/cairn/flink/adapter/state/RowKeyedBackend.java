@@ -67,7 +67,6 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
   private final SerializerUpgrade upgrade;
   private final KeyBuilder<K> keys;
   private final CachedState.@Nullable Caching caching;
-  private final @Nullable ObjectCache cache;
   private final PendingLimit pendingLimit;
   private final HeapShare ofTimers;
   private final Map<String, Declared> declared = new LinkedHashMap<>();
@@ -75,30 +74,24 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
   private final Map<RowState<K, ?, ?>, TtlSweep> sweeps = new LinkedHashMap<>();
   private byte[] recordedKeySnapshot = {};
 
-  /**
-   * What a backend may keep in memory.
-   *
-   * @param caching how the states are kept as objects, or null if their values are copies
-   */
-  record InMemory(CachedState.@Nullable Caching caching, PendingLimit pendingLimit) {}
-
   /** A state or queue that the operator has declared, and the format that the catalog has. */
   private record Declared(RegisteredStateMetaInfoBase description, StateFormat recorded) {}
 
+  /** Creates a backend. Its values are copies if the caching is null. */
   RowKeyedBackend(
       KeyedStateBackendParameters<K> parameters,
-      TypeSerializer<K> keySerializer,
       ReadableConfig settings,
       StateCatalog catalog,
       SerializerUpgrade upgrade,
-      InMemory inMemory) {
-    super(parameters, keySerializer, settings);
+      CachedState.@Nullable Caching caching,
+      PendingLimit pendingLimit)
+      throws IOException, StateMigrationException {
+    super(parameters, upgrade.keys(parameters.getKeySerializer()), settings);
     this.catalog = catalog;
     this.upgrade = upgrade;
-    this.caching = inMemory.caching();
-    this.pendingLimit = inMemory.pendingLimit();
+    this.caching = caching;
+    this.pendingLimit = pendingLimit;
     this.ofTimers = catalog.newHeapShare();
-    this.cache = caching == null ? null : caching.cache();
     this.keys = new KeyBuilder<>(keySerializer, catalog);
   }
 
@@ -167,8 +160,8 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
 
   private void withCache(ThrowingConsumer<ObjectCache, IOException> action) {
     try {
-      if (cache != null) {
-        action.accept(cache);
+      if (caching != null) {
+        action.accept(caching.cache());
       }
     } catch (IOException e) {
       throw new FlinkRuntimeException("cannot serialize a value of a state", e);

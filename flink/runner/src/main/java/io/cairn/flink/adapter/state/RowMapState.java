@@ -111,7 +111,7 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
   }
 
   @Override
-  public boolean isEmpty() throws IOException {
+  public boolean isEmpty() {
     PackedMap map = loadedMap();
     return (map != null && map.isWhole()) ? map.isEmpty() : !rows.prefixCursor(row(), 1).next();
   }
@@ -120,7 +120,7 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
   public void clear() {
     PackedMap map = packedMap();
     if (map == null || !map.isWhole()) {
-      for (RowCursor cursor = rows.prefixCursor(uncheckedRow(), BATCH_ROWS); cursor.next(); ) {
+      for (RowCursor cursor = rows.prefixCursor(row(), BATCH_ROWS); cursor.next(); ) {
         rows.delete(cursor.key());
       }
     }
@@ -132,13 +132,13 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
   /** Like Flink's RocksDB backend, copies are of the map that is current when iterating begins. */
   @Override
   public Iterable<Map.Entry<U, V>> entries() {
-    return packed == null ? () -> new Entries<>(null, uncheckedRow(), e -> e) : view(e -> e);
+    return packed == null ? () -> new Entries<>(null, row(), e -> e) : view(e -> e);
   }
 
   @Override
   public <T extends @Nullable Object> Iterable<T> view(Function<Map.Entry<U, V>, T> part) {
     PackedMap map = loadedMap();
-    RowKey prefix = map == null ? uncheckedRow().copy() : map.row(new RowKey());
+    RowKey prefix = map == null ? row().copy() : map.row(new RowKey());
     return () -> new Entries<>(map, prefix, part);
   }
 

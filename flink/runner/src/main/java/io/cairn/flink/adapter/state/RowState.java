@@ -101,21 +101,16 @@ abstract class RowState<K, N, V> implements InternalKvState<K, N, V> {
 
   @Override
   public void clear() {
-    rows.delete(uncheckedRow());
+    rows.delete(row());
   }
 
   /**
    * Returns the {@link RowKey} for Flink's current key and namespace. The result is valid until the
    * next call.
    */
-  final RowKey row() throws IOException {
-    return keys.row(namespace, namespaces, withLengths);
-  }
-
-  /** Works like {@link #row}, for the methods of Flink's interfaces that declare no exception. */
-  final RowKey uncheckedRow() {
+  final RowKey row() {
     try {
-      return row();
+      return keys.row(namespace, namespaces, withLengths);
     } catch (IOException e) {
       throw new FlinkRuntimeException("cannot serialize a namespace", e);
     }

@@ -20,6 +20,7 @@ import org.apache.flink.api.common.typeutils.TypeSerializer;
 import org.apache.flink.api.common.typeutils.base.LongSerializer;
 import org.apache.flink.api.common.typeutils.base.StringSerializer;
 import org.apache.flink.api.java.typeutils.runtime.kryo.KryoSerializer;
+import org.apache.flink.configuration.Configuration;
 import org.apache.flink.runtime.state.KeyGroupRange;
 import org.apache.flink.runtime.state.KeyedStateHandle;
 import org.apache.flink.runtime.state.VoidNamespace;
@@ -211,7 +212,7 @@ final class StateCatalogTest {
         Stores.asInTask(
             stores.parameters(
                 StringSerializer.INSTANCE, 2, KeyGroupRange.of(0, 1), () -> 0, List.of()));
-    KeyedBackends backends = new KeyedBackends(task.store.rows());
+    KeyedBackends backends = new KeyedBackends(task.store.rows(), new Configuration());
     Exception refusal = assertThrows(StateMigrationException.class, () -> backends.create(halved));
     assertTrue(refusal.getMessage().contains("written with 4"), refusal.getMessage());
 

@@ -27,6 +27,7 @@ import org.apache.flink.api.common.state.ValueStateDescriptor;
 import org.apache.flink.api.common.typeutils.TypeSerializer;
 import org.apache.flink.api.common.typeutils.base.LongSerializer;
 import org.apache.flink.api.common.typeutils.base.StringSerializer;
+import org.apache.flink.configuration.Configuration;
 import org.apache.flink.runtime.state.AbstractKeyedStateBackend;
 import org.apache.flink.runtime.state.KeyGroupRange;
 import org.apache.flink.runtime.state.KeyGroupedInternalPriorityQueue;
@@ -176,7 +177,8 @@ final class StoredFormatTest {
     try (StateResources resources = new StateResources(8 << 20, 8 << 20);
         KeyedStateStore store =
             KeyedStateStore.open(directory, StateSettings.of(resources, 3 * KEY_GROUPS, 0, 1))) {
-      assertFilled(new KeyedBackends(store.rows()).create(Stores.asInTask(parameters)));
+      assertFilled(
+          new KeyedBackends(store.rows(), new Configuration()).create(Stores.asInTask(parameters)));
     }
   }
 }
