@@ -12,8 +12,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.apache.flink.api.common.state.ListStateDescriptor;
 import org.apache.flink.api.common.state.MapState;
@@ -129,30 +127,29 @@ final class WithinACallTest {
     assertEquals(range(0, LARGE), sorted(taken));
   }
 
-  @Test
-  void entriesMayExpireWhileALargeMapIsIteratedAndChanged() throws Exception {
+  private MapState<Integer, Integer> expiringMap() throws Exception {
     var descriptor = new MapStateDescriptor<>("expiring", Types.INT, Types.INT);
-    descriptor.enableTimeToLive(StateTtlConfig.newBuilder(Duration.ofMillis(5)).build());
-    MapState<Integer, Integer> map = task.state(descriptor);
-    Map<Integer, Long> setAtMillis = new TreeMap<>();
-    Random random = new Random(1);
-    for (; stores.nowMillis < 30; stores.nowMillis++) {
-      task.setCurrentKey("key");
-      for (int key : random.ints(3_000).toArray()) {
-        map.put(key, 0);
-        setAtMillis.put(key, stores.nowMillis);
+    descriptor.enableTimeToLive(StateTtlConfig.newBuilder(Duration.ofMillis(2)).build());
+    return task.state(descriptor);
+  }
+
+  /** The writes during the iteration drive the sweep, which overtakes it at an expired entry. */
+  @Test
+  void theSweepMayDeleteEntriesWhileALargeMapIsIteratedAndChanged() throws Exception {
+    for (; stores.nowMillis < 2; stores.nowMillis++) {
+      for (int i = 0; i < LARGE; i++) {
+        expiringMap().put(2 * i + (int) stores.nowMillis, i);
       }
-      setAtMillis.values().removeIf(millis -> millis + 5 <= stores.nowMillis);
-      List<Integer> seen = new ArrayList<>();
-      for (Map.Entry<Integer, Integer> entry : map.entries()) {
-        seen.add(entry.getKey());
-        if (entry.getValue() < 2) {
-          map.put(entry.getKey(), entry.getValue() + 1);
-          setAtMillis.put(entry.getKey(), stores.nowMillis);
-        }
-      }
-      assertEquals(List.copyOf(setAtMillis.keySet()), sorted(seen));
     }
+    stores.nowMillis = 1;
+    restore();
+    stores.nowMillis = 2;
+    MapState<Integer, Integer> map = expiringMap();
+    for (Map.Entry<Integer, Integer> entry : map.entries()) {
+      map.put(entry.getKey(), entry.getValue() + 1);
+    }
+    assertEquals(range(1, LARGE + 1), sorted(map.values()));
+    assertEquals(LARGE, task.numKeyValueStateEntries());
   }
 
   @Test
