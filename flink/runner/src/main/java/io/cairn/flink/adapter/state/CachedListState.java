@@ -1,7 +1,6 @@
 package io.cairn.flink.adapter.state;
 
 import io.cairn.api.bare.ByteRange;
-import io.cairn.api.bare.RowKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -125,9 +124,8 @@ final class CachedListState<K, N, E>
     /** Keeps only the row of a long list that nobody reads. */
     private void unload() throws IOException {
       if (isCached() && !isRead) {
-        writeBack();
         ofLists.forget(this);
-        cache.remove(this);
+        cache.evict(this);
       }
     }
   }
@@ -248,11 +246,5 @@ final class CachedListState<K, N, E>
       }
     }
     setCurrentNamespace(current);
-  }
-
-  @Override
-  byte @Nullable [] serialized(RowKey row) {
-    ByteRange stored = rows.get(row);
-    return stored == null ? null : RowListState.toCanonical(stored);
   }
 }

@@ -102,7 +102,7 @@ abstract class CachedState<K, N, V, E extends ObjectCache.Entry> extends RowStat
   /** Lets go of an entry that leaves the cache, and of the buffers that it may have filled. */
   final void forget(ObjectCache.Entry entry) {
     last = last == entry ? null : last;
-    var unused = input(NOTHING, 0, 0);
+    releaseInput();
     out = out.getSharedBuffer().length > KEPT_BYTES ? new DataOutputSerializer(USUAL_BYTES) : out;
   }
 

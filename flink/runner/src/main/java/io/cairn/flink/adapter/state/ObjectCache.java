@@ -217,7 +217,12 @@ final class ObjectCache {
       long wanted = allowedBytes - Math.min(STEP_BYTES, allowedBytes / 8);
       while (bytes > wanted) {
         hand = (hand + 1) % index.positions();
-        sweep(index.at(hand));
+        Entry entry = index.at(hand);
+        if (entry != null && entry.isUsed) {
+          entry.isUsed = false;
+        } else if (entry != null) {
+          evict(entry);
+        }
       }
       allowedBytes = share.use(bytes);
     }
@@ -228,13 +233,10 @@ final class ObjectCache {
     return allowedBytes;
   }
 
-  private void sweep(@Nullable Entry entry) throws IOException {
-    if (entry != null && entry.isUsed) {
-      entry.isUsed = false;
-    } else if (entry != null) {
-      settle(entry);
-      remove(entry);
-    }
+  /** Writes an entry back, and forgets it. The operator must not be using its objects. */
+  void evict(Entry entry) throws IOException {
+    settle(entry);
+    remove(entry);
   }
 
   /** Returns the number of positions at which there may be entries. */
@@ -248,8 +250,7 @@ final class ObjectCache {
     if (entry == null || entry.owner != owner) {
       return 0;
     }
-    settle(entry);
-    remove(entry);
+    evict(entry);
     return entry.bytes;
   }
 

@@ -116,12 +116,6 @@ final class RowListState<K, N, E> extends RowState<K, N, List<E>>
     }
   }
 
-  @Override
-  byte @Nullable [] serialized(RowKey row) {
-    ByteRange stored = rows.get(row);
-    return stored == null ? null : toCanonical(stored);
-  }
-
   /** Fills {@link #out} with elements, and returns whether there are any. */
   private boolean serializeAll(List<E> list) throws IOException {
     out.clear();

@@ -163,7 +163,9 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
   }
 
   @Nullable V deserialize(DataInputDeserializer in) throws IOException {
-    return in.readBoolean() ? null : values.deserialize(in);
+    V value = in.readBoolean() ? null : values.deserialize(in);
+    releaseInput();
+    return value;
   }
 
   /** Iterates over the entries of one map, or over a part of each entry. */
@@ -239,6 +241,7 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
         } catch (IOException e) {
           throw new FlinkRuntimeException("cannot deserialize a key of a map state", e);
         }
+        releaseInput();
       }
       return mapKey;
     }

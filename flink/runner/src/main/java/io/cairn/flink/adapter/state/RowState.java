@@ -5,6 +5,7 @@ import io.cairn.api.bare.RowKey;
 import io.cairn.api.bare.Rows;
 import java.io.IOException;
 import java.util.Arrays;
+import org.apache.flink.api.common.state.ListState;
 import org.apache.flink.api.common.typeutils.TypeSerializer;
 import org.apache.flink.api.java.tuple.Tuple2;
 import org.apache.flink.core.memory.DataInputDeserializer;
@@ -126,6 +127,11 @@ abstract class RowState<K, N, V> implements InternalKvState<K, N, V> {
     return input(bytes.array(), bytes.offset(), bytes.length());
   }
 
+  /** Lets go of the input's array, which may hold many other rows. */
+  final void releaseInput() {
+    in.releaseArrays();
+  }
+
   /** Returns the value of the current row, or null if there is no such row. */
   @Nullable V read() throws IOException {
     ByteRange stored = rows.get(row());
@@ -182,7 +188,10 @@ abstract class RowState<K, N, V> implements InternalKvState<K, N, V> {
   /** Returns the state with the given prefix in the form of Flink's queryable state, or null. */
   byte @Nullable [] serialized(RowKey row) throws IOException {
     ByteRange stored = rows.get(row);
-    return stored == null ? null : stored.toByteArray();
+    if (stored == null) {
+      return null;
+    }
+    return this instanceof ListState ? RowListState.toCanonical(stored) : stored.toByteArray();
   }
 
   /** Returns null, which turns off Flink's incremental cleanup. {@link TtlSweep} does that work. */

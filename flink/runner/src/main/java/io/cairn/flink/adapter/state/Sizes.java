@@ -49,8 +49,10 @@ final class Sizes {
   private final Trend ofKnown = new Trend();
   private long usualNewBytes;
   private long measurements;
-  private long readBytes;
-  private long allocatedBytes;
+  private long recentReadBytes;
+  private long allReadBytes;
+  private double recentRatio;
+  private double overallRatio;
 
   /** How much larger objects are than their serialized form, with a quarter for unseen growth. */
   private long inflation = MIN_INFLATION;
@@ -170,8 +172,12 @@ final class Sizes {
     long before = THREADS.getCurrentThreadAllocatedBytes();
     var unused = reader.apply(state.input(state.out.getSharedBuffer(), 0, size));
     long allocated = THREADS.getCurrentThreadAllocatedBytes() - before - OBJECT_BYTES;
-    allocatedBytes += Math.min(allocated, (long) MAX_INFLATION * size) - allocatedBytes / 4;
-    readBytes += size - readBytes / 4;
-    inflation = Math.max(MIN_INFLATION, (allocatedBytes * 5 / 4 + readBytes) / (readBytes + 1));
+    double ratio = Math.min(MAX_INFLATION, 1.25 * allocated / (size + 1));
+    recentReadBytes += size + 1 - recentReadBytes / 4;
+    recentRatio += (ratio - recentRatio) * (size + 1) / recentReadBytes;
+    allReadBytes += size + 1;
+    overallRatio += (ratio - overallRatio) * (size + 1) / allReadBytes;
+    // Older objects of another shape may still be in the cache, or may come back into it.
+    inflation = Math.max(MIN_INFLATION, (long) Math.ceil(Math.max(recentRatio, overallRatio)));
   }
 }
