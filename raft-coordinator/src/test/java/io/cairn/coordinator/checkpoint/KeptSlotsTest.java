@@ -103,6 +103,25 @@ class KeptSlotsTest {
     assertEquals(2, cluster.fail("shop").run("shop", "a1").parallelism("shop"));
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anOlderJobThatCannotReturnToItsAgentLeavesRoomForARollback(boolean drains) {
+    SeveralJobs cluster = SeveralJobs.withAgents(2, 4).run(OTHER, "a1").run(SHOP, "a2");
+    cluster
+        .upgrade("shop", Samples.withJar(Samples.pipeline("shop", 1), '2'))
+        .cutForUpgrade("shop");
+    cluster.run("shop", "a2");
+    if (drains) {
+      cluster.drain("a1").fail("other");
+    } else {
+      cluster.join("a1", 1);
+    }
+
+    cluster.start("other", "a2").refused("reserved");
+    cluster.fail("shop").start("other", "a2").refused("reserved");
+    assertEquals(2, cluster.run("shop", "a2").parallelism("shop"));
+  }
+
   @Test
   void theSlotsOfTheOldVersionAreFreeOnceTheUpgradeIsDone() {
     SeveralJobs cluster = SeveralJobs.withAgents(4).run(SHOP, "a1").submit(OTHER);

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>what a job needs to run again, if its agents live, and then what it needs to complete or to
  *       undo a change whose cut has begun;
- *   <li>what a job needs that has lost an agent;
+ *   <li>what a job needs that has lost an agent, or its room on one;
  *   <li>what a job needs to leave a draining agent, and then what it needs for a rescale or an
  *       upgrade whose cut has not begun.
  * </ol>
@@ -146,7 +146,7 @@ public final class SlotShares {
         }
       } else if (agentsLive(job)) {
         keep(job);
-        first.add(job);
+        (hasLostRoomOnItsAgents(job) ? displaced : first).add(job);
       } else {
         displaced.add(job);
       }
@@ -167,6 +167,31 @@ public final class SlotShares {
       }
     }
     jobs.forEach(job -> reserveFor(job, changes(job, true)));
+  }
+
+  /**
+   * Returns whether a stopped job cannot return to its agents, because one of them drains or has
+   * come back with too few slots. Such a job counts as one that has lost an agent. Otherwise it
+   * could take the slots that another job needs to undo a change. A job that relocates has been
+   * promised other slots.
+   */
+  private boolean hasLostRoomOnItsAgents(JobState job) {
+    AttemptState attempt = Objects.requireNonNull(job.attempt());
+    JobGraph graph = job.graphOf(attempt.number());
+    if (!state.hasLevel(RuleLevel.LASTING_CLAIMS)
+        || attempt.relocating()
+        || shareOf(job) >= least(job)
+        || graph.taskCount() != attempt.placement().size()) {
+      return false;
+    }
+    Map<AgentId, Integer> used = new TreeMap<>();
+    for (Placement slot : Slots.taken(Slots.chains(state, graph), attempt.placement())) {
+      AgentState agent = Objects.requireNonNull(state.agent(slot.agent()));
+      if (!agent.mayHostMore() || used.merge(agent.id(), 1, Integer::sum) > agent.slots()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean waitsToRunAgain(JobState job) {
