@@ -1,5 +1,9 @@
 package io.cairn.benchmarks.nexmark;
 
+import static io.cairn.benchmarks.sqlcluster.LargeSizes.EVENTS;
+import static io.cairn.benchmarks.sqlcluster.LargeSizes.HEAP_MIB;
+import static io.cairn.benchmarks.sqlcluster.LargeSizes.STATE_MIB;
+
 import io.cairn.agent.snapshot.Directories;
 import io.cairn.benchmarks.nexmark.SqlResults.Run;
 import io.cairn.benchmarks.report.BenchReport;
@@ -20,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -28,21 +31,7 @@ import org.jspecify.annotations.Nullable;
  * The measurement of {@code bin/bench nexmark --sql --large}. Each run has a new process, and only
  * one process exists at a time.
  */
-public final class LargeSqlState {
-
-  /** For each query, a number of events whose state is ten times its memory before compression. */
-  public static final SortedMap<Integer, Long> EVENTS =
-      Collections.unmodifiableSortedMap(
-          new TreeMap<>(
-              Map.of(
-                  4, 10_000_000L, 9, 3_000_000L, 18, 13_500_000L, 19, 6_800_000L, 20, 4_300_000L)));
-
-  /** The heap of the process that runs the tasks. */
-  public static final int HEAP_MIB = 768;
-
-  /** What the state may take outside the heap, and on Cairn also as objects. */
-  public static final int STATE_MIB = 64;
-
+final class LargeSqlState {
   private static final int WARMUP_EVENTS = 100_000;
   private static final String CAIRN = "cairn";
 

@@ -1,6 +1,5 @@
 package io.cairn.benchmarks.sqlcluster;
 
-import io.cairn.benchmarks.nexmark.LargeSqlState;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Contender;
 import io.cairn.benchmarks.report.MemoryLimit;
@@ -86,7 +85,7 @@ public final class KafkaComparison {
   public void measure(
       List<Integer> chosen, @Nullable Long events, long perSecond, Path work, BenchReport report)
       throws Exception {
-    List<Integer> usual = large ? List.copyOf(LargeSqlState.EVENTS.keySet()) : USUAL_QUERIES;
+    List<Integer> usual = large ? List.copyOf(LargeSizes.EVENTS.keySet()) : USUAL_QUERIES;
     report.setting("memory", memory());
     report.setting("the page cache is limited", large && MemoryLimit.isPossible());
     List<Map<Engine, Result>> all = new ArrayList<>();
@@ -96,7 +95,7 @@ public final class KafkaComparison {
         long count =
             events != null
                 ? events
-                : large ? LargeSqlState.EVENTS.getOrDefault(query, USUAL_EVENTS) : USUAL_EVENTS;
+                : large ? LargeSizes.EVENTS.getOrDefault(query, USUAL_EVENTS) : USUAL_EVENTS;
         Map<Engine, Result> results = new EnumMap<>(Engine.class);
         for (Engine engine : engines()) {
           try (EventTopic topic =
@@ -121,7 +120,7 @@ public final class KafkaComparison {
 
   private SqlEngine.Memory memory() {
     return large
-        ? new SqlEngine.Memory(LargeSqlState.HEAP_MIB, LargeSqlState.STATE_MIB)
+        ? new SqlEngine.Memory(LargeSizes.HEAP_MIB, LargeSizes.STATE_MIB)
         : new SqlEngine.Memory(2_048, 512);
   }
 
