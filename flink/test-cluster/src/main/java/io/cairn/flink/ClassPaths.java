@@ -84,6 +84,13 @@ public final class ClassPaths {
     for (Class<?> one : classes) {
       jars.add(jarOf(one, scratch));
     }
+    jars.addAll(jars(prefixes.toArray(String[]::new)));
+    return jars.stream().distinct().toList();
+  }
+
+  /** Returns the jars on the class path whose names begin like this. Each prefix must have one. */
+  public static List<Path> jars(String... prefixes) {
+    List<Path> jars = new ArrayList<>();
     for (String prefix : prefixes) {
       List<Path> found = entries().filter(entry -> nameOf(entry).startsWith(prefix)).toList();
       if (found.isEmpty()) {
@@ -91,7 +98,7 @@ public final class ClassPaths {
       }
       jars.addAll(found);
     }
-    return jars.stream().distinct().toList();
+    return jars;
   }
 
   private static boolean isOfFlink(String name) {

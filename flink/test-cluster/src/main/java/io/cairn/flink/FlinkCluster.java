@@ -91,6 +91,7 @@ public final class FlinkCluster implements Closeable {
     private final List<String> agentJvm = new ArrayList<>(Jvm.quickStart(512));
     private final Map<String, String> environment = new HashMap<>();
     private String agentSettings = "";
+    private String classPath = ClassPaths.withoutFlink();
     private int coordinators = 1;
     private int agents = 2;
     private int slots = 32;
@@ -155,6 +156,13 @@ public final class FlinkCluster implements Closeable {
       return this;
     }
 
+    /** Runs the processes with the jars of this directory, and with none of the tests'. */
+    @CanIgnoreReturnValue
+    public Builder jarsIn(Path directory) {
+      classPath = directory + "/*";
+      return this;
+    }
+
     /** Adds a variable to the environment of each process. */
     @CanIgnoreReturnValue
     public Builder environment(String variable, String value) {
@@ -170,7 +178,7 @@ public final class FlinkCluster implements Closeable {
               .withAgents(ids("a", agents), slots, agentJvm);
       LocalCluster processes =
           LocalCluster.create(
-              plan, new WithoutFlink(agentSettings, environment, lease), step -> {});
+              plan, new WithoutFlink(classPath, agentSettings, environment, lease), step -> {});
       try {
         processes.start();
         return new FlinkCluster(
@@ -187,12 +195,15 @@ public final class FlinkCluster implements Closeable {
   }
 
   private static final class WithoutFlink extends Loopback {
+    private final String classPath;
     private final String agentSettings;
     private final Map<String, String> environment;
 
     private final Duration lease;
 
-    WithoutFlink(String agentSettings, Map<String, String> environment, Duration lease) {
+    WithoutFlink(
+        String classPath, String agentSettings, Map<String, String> environment, Duration lease) {
+      this.classPath = classPath;
       this.lease = lease;
       this.agentSettings = agentSettings;
       this.environment = Map.copyOf(environment);
@@ -201,7 +212,7 @@ public final class FlinkCluster implements Closeable {
     @Override
     public List<String> command(String id, Path cluster, List<String> command) {
       List<String> changed = new ArrayList<>(command);
-      changed.set(changed.indexOf("-cp") + 1, ClassPaths.withoutFlink());
+      changed.set(changed.indexOf("-cp") + 1, classPath);
       return changed;
     }
 
