@@ -1317,6 +1317,7 @@
         <module>flink/conformance</module>
         <module>flink/connector-tests</module>
         <module>flink/tests-1.20</module>
+        <module>flink/distribution-tests</module>
       </modules>
       <properties>
         <cairn.full>true</cairn.full>
