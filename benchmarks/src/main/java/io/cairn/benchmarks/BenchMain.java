@@ -10,6 +10,7 @@ import io.cairn.benchmarks.release.ReleaseCommand;
 import io.cairn.benchmarks.runtime.BusyMachineCommand;
 import io.cairn.benchmarks.runtime.RuntimeCommand;
 import io.cairn.benchmarks.sqlcluster.PausesCommand;
+import io.cairn.benchmarks.sqlcluster.UnalignedCommand;
 import io.cairn.benchmarks.storage.StorageCommand;
 import io.cairn.process.CommonPool;
 import picocli.CommandLine;
@@ -31,6 +32,7 @@ import picocli.CommandLine.Command;
       RuntimeCommand.class,
       NexmarkCommand.class,
       PausesCommand.class,
+      UnalignedCommand.class,
       ReleaseCommand.class,
       BusyMachineCommand.class,
       AgeingCommand.class,

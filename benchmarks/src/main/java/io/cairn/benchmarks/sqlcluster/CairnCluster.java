@@ -1,7 +1,10 @@
 package io.cairn.benchmarks.sqlcluster;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.CairnMain;
+import io.cairn.cli.demo.JobJar;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.LocalCluster;
@@ -35,7 +38,7 @@ final class CairnCluster implements SqlEngine {
       Pattern.compile(
           "(flink-(?!statebackend|rpc-akka)|kafka-clients|zstd-jni|jackson-|scala-|kryo"
               + "|minlog|reflectasm|objenesis|javassist|snappy|lz4|icu4j"
-              + "|snakeyaml-engine|commons-).*");
+              + "|snakeyaml-engine|commons-|cairn-flink-nexmark|cairn-examples).*");
 
   private static final Pattern PAUSES =
       Pattern.compile("cairn_checkpoint_pause_seconds_bucket.le=.([^\"]+).. (\\d+)");
@@ -47,8 +50,10 @@ final class CairnCluster implements SqlEngine {
   private CairnCluster(LocalCluster processes) throws IOException {
     this.processes = processes;
     this.flinkHome = Files.createDirectory(processes.directory().resolve("flink"));
-    Path lib = Path.of(System.getProperty("cairn.home"), "benchmarks/flink-sql/target/lib");
-    try (Stream<Path> jars = Files.list(lib)) {
+    Path module = Path.of(System.getProperty("cairn.home"), "benchmarks/flink-sql/target");
+    var unused =
+        JobJar.pack(flinkHome.resolve("functions.jar"), List.of(module.resolve("classes")));
+    try (Stream<Path> jars = Files.list(module.resolve("lib"))) {
       for (Path jar : jars.toList()) {
         String name = String.valueOf(jar.getFileName());
         if (FOR_JOBS.matcher(name).matches()) {
@@ -148,8 +153,29 @@ final class CairnCluster implements SqlEngine {
         .map(
             one ->
                 new Checkpoint(
-                    one.id(), one.durationMillis(), one.uploadedBytes(), one.stateBytes()))
+                    one.id(),
+                    one.requestedAt(),
+                    one.durationMillis(),
+                    one.uploadedBytes(),
+                    one.stateBytes(),
+                    one.overtakenBytes()))
         .toList();
+  }
+
+  /** Returns, by checkpoint, the first time at which a coordinator has applied the last ack. */
+  Map<Long, Long> lastAckMillis() throws IOException {
+    ObjectMapper json = new ObjectMapper();
+    Map<Long, Long> times = new TreeMap<>();
+    for (String id : processes.coordinators()) {
+      Path history = processes.directory().resolve(id).resolve("history.jsonl");
+      for (String line : Files.readAllLines(history)) {
+        if (line.contains("\"state\":\"COMMITTING\"") && line.endsWith("}")) {
+          JsonNode event = json.readTree(line);
+          times.merge(event.path("checkpoint").asLong(), event.path("at").asLong(), Math::min);
+        }
+      }
+    }
+    return times;
   }
 
   @Override

@@ -106,9 +106,11 @@ final class FlinkCluster implements SqlEngine {
         completed.add(
             new Checkpoint(
                 one.path("id").asLong(),
+                one.path("trigger_timestamp").asLong(),
                 one.path("end_to_end_duration").asLong(),
                 one.path("checkpointed_size").asLong(),
-                one.path("state_size").asLong()));
+                one.path("state_size").asLong(),
+                one.path("persisted_data").asLong()));
       }
     }
     return completed;

@@ -12,8 +12,14 @@ interface SqlEngine extends Closeable {
   /** The longest wait for a process or a job to start. */
   Duration BOUND = Duration.ofMinutes(3);
 
-  /** A completed checkpoint. */
-  record Checkpoint(long id, long millis, long writtenBytes, long stateBytes) {}
+  /** A completed checkpoint. Only an unaligned one has in-flight records. */
+  record Checkpoint(
+      long id,
+      long beganMillis,
+      long millis,
+      long writtenBytes,
+      long stateBytes,
+      long inFlightBytes) {}
 
   /**
    * The memory of the process that runs the tasks.
