@@ -1,7 +1,5 @@
 package io.cairn.benchmarks.sqlcluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.CairnMain;
 import io.cairn.cli.demo.JobJar;
@@ -164,18 +162,8 @@ final class CairnCluster implements SqlEngine {
 
   /** Returns, by checkpoint, the first time at which a coordinator has applied the last ack. */
   Map<Long, Long> lastAckMillis() throws IOException {
-    ObjectMapper json = new ObjectMapper();
-    Map<Long, Long> times = new TreeMap<>();
-    for (String id : processes.coordinators()) {
-      Path history = processes.directory().resolve(id).resolve("history.jsonl");
-      for (String line : Files.readAllLines(history)) {
-        if (line.contains("\"state\":\"COMMITTING\"") && line.endsWith("}")) {
-          JsonNode event = json.readTree(line);
-          times.merge(event.path("checkpoint").asLong(), event.path("at").asLong(), Math::min);
-        }
-      }
-    }
-    return times;
+    return HistoryFiles.lastAckMillis(
+        processes.coordinators().stream().map(processes.directory()::resolve).toList());
   }
 
   @Override
