@@ -124,7 +124,9 @@ final class RetainedHeapTest {
 
     Phase(Random random) {
       kind =
-          random.nextInt(4) == 0 ? Kind.MAP : Kind.values()[random.nextInt(Kind.values().length)];
+          random.nextInt(4) == 0
+              ? Kind.MAP
+              : List.of(Kind.values()).get(random.nextInt(Kind.values().length));
       boolean isLarge = (kind == Kind.MAP || kind == Kind.OTHER_MAP) && random.nextInt(3) == 0;
       keys = isLarge ? oneOf(random, 2, 8) : oneOf(random, 30, 300, MAX_CALLS);
       callsPerKey = oneOf(random, 1, 1, 5, 30);
