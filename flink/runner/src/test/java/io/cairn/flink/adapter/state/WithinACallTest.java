@@ -133,7 +133,7 @@ final class WithinACallTest {
     return task.state(descriptor);
   }
 
-  /** The writes during the iteration drive the sweep, which overtakes it at an expired entry. */
+  /** The writes during the iteration drive the sweep, which passes it at an expired entry. */
   @Test
   void theSweepMayDeleteEntriesWhileALargeMapIsIteratedAndChanged() throws Exception {
     for (; stores.nowMillis < 2; stores.nowMillis++) {
