@@ -6,9 +6,8 @@ import io.cairn.benchmarks.report.Contender;
 import io.cairn.benchmarks.report.ReportOptions;
 import io.cairn.benchmarks.report.Target;
 import io.cairn.benchmarks.report.WorkOptions;
-import io.cairn.benchmarks.sqlcluster.KafkaComparison;
+import io.cairn.benchmarks.sqlcluster.SqlComparison;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -29,8 +28,8 @@ import picocli.CommandLine.Option;
           + " number of events per second of processor time, both without checkpoints and with a"
           + " checkpoint every second.",
       "",
-      "With --sql, the same Flink SQL runs on Flink with RocksDB, on Flink with its heap backend,"
-          + " and on Cairn, with a checkpoint every second. The outputs must agree."
+      "With --sql, the same Flink SQL runs on clusters of Flink and of Cairn, with the settings of"
+          + " the public Nexmark suite and a checkpoint every 10 s. The outputs must agree."
     },
     mixinStandardHelpOptions = true)
 public final class NexmarkCommand implements Callable<Integer> {
@@ -44,39 +43,38 @@ public final class NexmarkCommand implements Callable<Integer> {
       names = "--queries",
       paramLabel = "N",
       split = ",",
-      description = "The queries to run (default 0,5,7,8,11,20; with --sql, all from 0 to 22).")
+      description =
+          "The queries to run (default 0,5,7,8,11,20; "
+              + "with --sql, 0,4,5,7,9,11,16,18,20 of 0 to 22).")
   private List<Integer> queries = new ArrayList<>();
 
   @Option(
       names = "--events",
       paramLabel = "N",
       description =
-          "The number of events in each run (default 3000000). With --sql, this is the number for"
-              + " the slowest queries (default "
-              + SqlComparison.EVENTS
-              + "), and the others get a multiple of it.")
+          "The number of events in each run (default 3000000). With --sql, each query has its"
+              + " own default, which grows until every run has two checkpoints.")
   private @Nullable Long events;
 
   @Option(
       names = "--per-second",
       paramLabel = "N",
-      defaultValue = "100000",
-      description = "The number of events per second of event time (default ${DEFAULT-VALUE}).")
-  private long perSecond;
+      description =
+          "The number of events per second of event time (default 100000; with --sql but"
+              + " without --cluster, 10000000).")
+  private @Nullable Long perSecond;
 
   @Option(
       names = "--warmup",
       paramLabel = "N",
-      description =
-          "The number of warm-up runs in each process (default 2; with --sql, 1 shorter run).")
+      description = "The number of warm-up runs in each process (default 2), without --sql.")
   private @Nullable Integer warmup;
 
   @Option(
       names = "--rounds",
       paramLabel = "N",
       description =
-          "How often each system is measured; the median is reported (default 3; with --sql, see"
-              + " --seconds).")
+          "How often each system is measured; the median is reported (default 3; with --sql, 1).")
   private @Nullable Integer rounds;
 
   /**
@@ -89,49 +87,35 @@ public final class NexmarkCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     SqlComparison comparison = sql;
-    KafkaComparison cluster = comparison == null ? null : comparison.cluster;
-    if (comparison != null && comparison.large && cluster == null) {
-      BenchReport report = new BenchReport("nexmark --sql --large");
-      LargeSqlState large =
-          new LargeSqlState(events, perSecond, Duration.ofSeconds(comparison.longestSeconds));
-      place.run(work -> large.measure(queries, work, report));
+    if (comparison != null) {
+      BenchReport report = new BenchReport(comparison.suite());
+      var request =
+          new SqlComparison.Request(
+              queries, events, perSecond, Objects.requireNonNullElse(rounds, 1));
+      place.run(work -> comparison.measure(request, work, report));
       output.publish(report);
       return 0;
     }
-    if (comparison != null && cluster != null) {
-      cluster.configure(comparison.large, comparison.longestSeconds);
-      BenchReport report = new BenchReport("nexmark --sql --cluster");
-      place.run(work -> cluster.measure(queries, events, perSecond, work, report));
-      output.publish(report);
-      return 0;
-    }
-    Size size = comparison == null ? size(3_000_000, 2, 3) : size(SqlComparison.EVENTS, 1, 1);
-    BenchReport report = new BenchReport(comparison == null ? "nexmark" : "nexmark --sql");
+    Size size =
+        new Size(
+            Objects.requireNonNullElse(events, 3_000_000L),
+            Objects.requireNonNullElse(perSecond, 100_000L),
+            Objects.requireNonNullElse(warmup, 2),
+            Objects.requireNonNullElse(rounds, 3));
+    BenchReport report = new BenchReport("nexmark");
     report.setting("events", size.events());
-    report.setting("events in a second", perSecond);
+    report.setting("events in a second", size.perSecond());
     report.setting("parallelism", 2);
     report.setting("runs before", size.warmup());
     report.setting("rounds", size.rounds());
-    if (comparison == null) {
-      place.run(work -> measure(size, work, report));
-    } else {
-      place.run(work -> comparison.measure(queries, size, work, report));
-    }
+    place.run(work -> measure(size, work, report));
     output.publish(report);
     return 0;
   }
 
-  private Size size(long usualEvents, int usualWarmup, int usualRounds) {
-    return new Size(
-        Objects.requireNonNullElse(events, usualEvents),
-        perSecond,
-        Objects.requireNonNullElse(warmup, usualWarmup),
-        Objects.requireNonNullElse(rounds, usualRounds));
-  }
-
   private void measure(Size size, Path work, BenchReport report) throws Exception {
     for (int query : queries.isEmpty() ? List.of(0, 5, 7, 8, 11, 20) : queries) {
-      QueryRun run = new QueryRun(query, size.events(), perSecond, size.warmup());
+      QueryRun run = new QueryRun(query, size.events(), size.perSecond(), size.warmup());
       List<Rates> cairn = new ArrayList<>();
       List<Rates> flink = new ArrayList<>();
       for (int round = 0; round < size.rounds(); round++) {

@@ -54,30 +54,14 @@ public final class Contender {
         work);
   }
 
-  /**
-   * Returns the command that runs Flink SQL, on Flink or on Cairn.
-   *
-   * @param without the beginning of the name of a jar to leave out. Flink's and Cairn's builds of
-   *     RocksDB have the same class names, so a process can have only one of them.
-   */
-  public static List<String> sql(String without, int heapMebibytes, Path work) throws IOException {
-    List<String> heap =
-        List.of("-Xms" + heapMebibytes + "m", "-Xmx" + heapMebibytes + "m", "-XX:+AlwaysPreTouch");
-    return sql("SqlWorker", without, heap, work);
-  }
-
   /** Returns the command that runs a JobManager or a TaskManager for Flink SQL. */
   public static List<String> sqlNode(List<String> jvm, Path work) throws IOException {
-    return sql("SqlNode", "rocksdbjni", jvm, work);
-  }
-
-  private static List<String> sql(String main, String without, List<String> jvm, Path work)
-      throws IOException {
+    // Flink's and Cairn's builds of RocksDB have the same class names.
     Path module = built("flink-sql");
     String path;
     try (Stream<Path> jars = Files.list(module.resolve("lib"))) {
       path =
-          jars.filter(jar -> !String.valueOf(jar.getFileName()).startsWith(without))
+          jars.filter(jar -> !String.valueOf(jar.getFileName()).startsWith("rocksdbjni"))
               .map(Path::toString)
               .sorted()
               .collect(Collectors.joining(":", module.resolve("classes") + ":", ""));
@@ -85,7 +69,7 @@ public final class Contender {
     List<String> options = new ArrayList<>(OPEN);
     options.addAll(jvm);
     options.add("-Dcairn.log.others=ERROR");
-    return of(options, path, "io.cairn.benchmarks.sql." + main, work);
+    return of(options, path, "io.cairn.benchmarks.sql.SqlNode", work);
   }
 
   private static Path built(String module) {

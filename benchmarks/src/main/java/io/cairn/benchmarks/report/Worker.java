@@ -10,7 +10,6 @@ import java.io.InputStreamReader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * A child process that runs measurements on request. The process is reused, so its code stays
@@ -48,31 +47,8 @@ public final class Worker implements AutoCloseable {
 
   /** Sends a request, waits for the answer, and returns the measured rate. */
   public double run(String request) throws IOException {
-    return Double.parseDouble(ask(request));
-  }
-
-  /** Sends a request, and returns the answer without the word {@code ran}. */
-  public String ask(String request) throws IOException {
     process.tell(request);
-    return process.awaitLine(ANSWER, BOUND);
-  }
-
-  /** Works like {@link #ask}, but returns nothing if the answer takes longer than the limit. */
-  public Optional<String> askWithin(String request, Duration limit) throws IOException {
-    long deadline = System.nanoTime() + limit.toNanos();
-    process.tell(request);
-    try {
-      return Optional.of(process.awaitLine(ANSWER, limit));
-    } catch (IOException e) {
-      if (System.nanoTime() - deadline < 0) {
-        throw e;
-      }
-      return Optional.empty();
-    }
-  }
-
-  public long pid() {
-    return process.pid();
+    return Double.parseDouble(process.awaitLine(ANSWER, BOUND));
   }
 
   @Override

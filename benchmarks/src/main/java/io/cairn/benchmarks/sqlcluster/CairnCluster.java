@@ -1,17 +1,15 @@
 package io.cairn.benchmarks.sqlcluster;
 
 import io.cairn.admin.answer.JobInfo;
-import io.cairn.cli.CairnMain;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.localcluster.Loopback;
 import io.cairn.process.HostPort;
+import io.cairn.process.launch.Launch;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,7 +32,8 @@ final class CairnCluster implements SqlEngine {
   /** Matches the jars of the module {@code flink-sql} that a Flink job needs on Cairn. */
   private static final Pattern FOR_JOBS =
       Pattern.compile(
-          "(flink-(?!statebackend|rpc-akka)|kafka-clients|zstd-jni|jackson-|scala-|kryo"
+          "(flink-(?!statebackend|rpc-akka|shaded-zoo)|kafka-clients|zstd-jni|jackson-"
+              + "|scala-(?!compiler)|kryo"
               + "|minlog|reflectasm|objenesis|javassist|snappy|lz4|icu4j"
               + "|snakeyaml-engine|commons-|cairn-flink-nexmark|cairn-examples).*");
 
@@ -42,10 +41,12 @@ final class CairnCluster implements SqlEngine {
       Pattern.compile("cairn_checkpoint_pause_seconds_bucket.le=.([^\"]+).. (\\d+)");
 
   private final LocalCluster processes;
+  private final Path launcher;
   private final Path flinkHome;
   private SortedMap<Double, Long> pausesOfWarmUp = new TreeMap<>();
 
-  private CairnCluster(LocalCluster processes) throws IOException {
+  private CairnCluster(LocalCluster processes, Path launcher) throws IOException {
+    this.launcher = launcher;
     this.processes = processes;
     this.flinkHome = Files.createDirectory(processes.directory().resolve("flink"));
     Path module = Path.of(System.getProperty("cairn.home"), "benchmarks/flink-sql/target");
@@ -63,14 +64,21 @@ final class CairnCluster implements SqlEngine {
 
   static CairnCluster start(int agents, int slots, Memory memory)
       throws IOException, InterruptedException {
+    return start(Path.of(System.getProperty("cairn.home")), agents, slots, memory);
+  }
+
+  /** Starts the processes of a checkout, or of an unpacked release archive. */
+  static CairnCluster start(Path home, int agents, int slots, Memory memory)
+      throws IOException, InterruptedException {
+    Path launcher = home.resolve("bin/cairn");
     List<String> ids = IntStream.rangeClosed(1, agents).mapToObj(number -> "a" + number).toList();
     ClusterPlan plan =
         ClusterPlan.small("cairn-bench", ClusterPlan.Store.FILE, false)
             .withAgents(ids, slots, memory.jvm());
-    LocalCluster processes = LocalCluster.create(plan, new Zones(memory), step -> {});
+    LocalCluster processes = LocalCluster.create(plan, new Zones(memory, launcher), step -> {});
     try {
       processes.start();
-      return new CairnCluster(processes);
+      return new CairnCluster(processes, launcher);
     } catch (IOException | InterruptedException | RuntimeException e) {
       processes.close();
       throw e;
@@ -80,8 +88,10 @@ final class CairnCluster implements SqlEngine {
   /** Gives each agent an address, and so a zone, of its own. */
   private static final class Zones extends Loopback {
     private final Memory memory;
+    private final Path launcher;
 
-    Zones(Memory memory) {
+    Zones(Memory memory, Path launcher) {
+      this.launcher = launcher;
       this.memory = memory;
     }
 
@@ -93,14 +103,17 @@ final class CairnCluster implements SqlEngine {
 
     @Override
     public String agentSettings() {
-      int percent = 100 * memory.stateMebibytes() / memory.heapMebibytes();
-      return "state: {memoryBytes: %d, objectHeapPercent: %d}\n"
-          .formatted((long) memory.stateMebibytes() << 20, percent);
+      return "state: {memoryBytes: %d}\n".formatted((long) memory.stateMebibytes() << 20);
     }
 
+    /** Starts a process through the launcher, whose options for Java are a part of the product. */
     @Override
-    public Map<String, String> environment(String id) {
-      return Map.of("MALLOC_ARENA_MAX", "2"); // bin/cairn sets it too.
+    public List<String> command(String id, Path cluster, List<String> direct) {
+      int classPath = direct.indexOf("-cp");
+      String options = "CAIRN_JAVA_OPTS=" + String.join(" ", direct.subList(1, classPath));
+      List<String> command = new ArrayList<>(List.of("env", options, launcher.toString()));
+      command.addAll(direct.subList(classPath + 3, direct.size()));
+      return command;
     }
   }
 
@@ -108,24 +121,33 @@ final class CairnCluster implements SqlEngine {
     return processes;
   }
 
-  /** Submits a script with a parallelism of 2, or upgrades the job to it. */
-  void apply(String script) throws IOException {
+  @Override
+  public void submit(String script) throws IOException, InterruptedException {
+    Path sql = Files.writeString(processes.directory().resolve("job.sql"), script);
+    cairn("flink", "sql", sql.toString(), "--name=" + JOB, "-p=2", "--flink-home=" + flinkHome);
+  }
+
+  /** Submits a script through a job file, or upgrades the job to it. */
+  void apply(String script) throws IOException, InterruptedException {
     Path sql = Files.writeString(processes.directory().resolve("job.sql"), script);
     String yaml =
         "name: %s\nsql: %s\nparallelism: 2\nflink: {home: %s}\n".formatted(JOB, sql, flinkHome);
     Path file = Files.writeString(processes.directory().resolve("job.yaml"), yaml);
+    cairn("job", "apply", "-f", file.toString());
+  }
+
+  private void cairn(String... arguments) throws IOException, InterruptedException {
     String coordinators =
         processes.adminAddresses().stream().map(String::valueOf).collect(Collectors.joining(","));
-    StringWriter printed = new StringWriter();
-    PrintWriter both = new PrintWriter(printed, true);
-    int exit =
-        CairnMain.commandLine()
-            .setOut(both)
-            .setErr(both)
-            .execute("job", "apply", "-f", file.toString(), "--coordinators=" + coordinators);
-    if (exit != 0) {
-      throw new IOException("the job cannot be applied: " + printed);
-    }
+    var unused =
+        Launch.of(arguments)
+            .through(List.of(launcher.toString()))
+            .with(Map.of("CAIRN_COORDINATORS", coordinators))
+            // Hashing Flink's jars takes much longer without the optimizing compiler.
+            .with(Map.of("CAIRN_JAVA_OPTS", "-XX:TieredStopAtLevel=4"))
+            .without("FLINK_HOME")
+            .run(BOUND)
+            .requireSuccess();
   }
 
   JobHandle job() {
@@ -143,7 +165,7 @@ final class CairnCluster implements SqlEngine {
   public List<Checkpoint> checkpoints() throws IOException, InterruptedException {
     JobHandle job = job();
     JobInfo info = job.info();
-    if (info.attempt() > 1 || info.hasEnded()) {
+    if (info.attempt() > 1 || (info.hasEnded() && !hasFinished())) {
       throw new IOException("the job has failed on Cairn: " + info.reason());
     }
     return job.checkpoints().stream()
@@ -158,6 +180,11 @@ final class CairnCluster implements SqlEngine {
                     one.stateBytes(),
                     one.overtakenBytes()))
         .toList();
+  }
+
+  @Override
+  public boolean hasFinished() throws IOException, InterruptedException {
+    return job().info().state().equals("FINISHED");
   }
 
   /** Returns, by checkpoint, the first time at which a coordinator has applied the last ack. */
@@ -195,6 +222,7 @@ final class CairnCluster implements SqlEngine {
 
   @Override
   public void close() throws IOException {
+    processes.pids().keySet().forEach(processes::kill);
     processes.close();
   }
 }

@@ -33,12 +33,14 @@ final class FlinkCluster implements SqlEngine {
   private final Path directory;
   private final List<String> settings = new ArrayList<>();
   private final List<ChildProcess> processes = new ArrayList<>();
+  private final Memory memory;
   private final int restPort;
   private String job = "";
   private long lastOfWarmUp;
 
   /** Chooses the settings, without starting a process. */
   FlinkCluster(String backend, Memory memory, Path work) throws IOException {
+    this.memory = memory;
     directory = Files.createTempDirectory(work, "flink-");
     List<Integer> ports = FreePorts.find(2);
     restPort = ports.get(1);
@@ -67,7 +69,8 @@ final class FlinkCluster implements SqlEngine {
   }
 
   /** Starts the processes, and returns when the script's job has been submitted. */
-  void start(String script, Memory memory) throws IOException {
+  @Override
+  public void submit(String script) throws IOException {
     Path file = Files.writeString(directory.resolve("job.sql"), script);
     processes.add(launch(memory.jvm(), "taskmanager", "none"));
     processes.add(launch(Jvm.quickStart(JOB_MANAGER_HEAP_MIB), "jobmanager", file.toString()));
@@ -79,6 +82,7 @@ final class FlinkCluster implements SqlEngine {
     command.addAll(List.of(role, script));
     command.addAll(settings);
     return Launch.of(command)
+        .inOwnSession()
         .endingWithParent(Signal.KILL)
         .start(role, directory.resolve(role + ".log"));
   }
@@ -114,6 +118,11 @@ final class FlinkCluster implements SqlEngine {
       }
     }
     return completed;
+  }
+
+  @Override
+  public boolean hasFinished() throws IOException {
+    return get("/status").path("status").asText().equals("FINISHED");
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.cairn.benchmarks.sqlcluster;
 
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Contender;
-import io.cairn.benchmarks.report.MemoryLimit;
 import io.cairn.benchmarks.report.Target;
 import io.cairn.benchmarks.sqlcluster.KafkaRun.Result;
 import io.cairn.process.launch.Launch;
@@ -19,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -27,9 +25,10 @@ import picocli.CommandLine.Option;
  * The options and the measurement of {@code bin/bench nexmark --sql --cluster}. Each run starts new
  * processes of one engine, which work off the same events from Kafka to Kafka, exactly once.
  */
-public final class KafkaComparison {
+final class KafkaComparison {
   private static final List<Integer> USUAL_QUERIES = List.of(0, 4, 5, 7, 9, 11, 16, 20);
   private static final long USUAL_EVENTS = 2_000_000;
+  private static final SqlEngine.Memory MEMORY = new SqlEngine.Memory(2_048, 512);
 
   /** The queries whose results Kafka gets as changes. */
   private static final Set<Integer> UPDATING = Set.of(4, 6, 9, 15, 16, 17, 18, 19);
@@ -65,37 +64,31 @@ public final class KafkaComparison {
               + " (default ${DEFAULT-VALUE}).")
   private int latencySeconds;
 
-  private boolean large;
+  @Option(
+      names = "--longest",
+      paramLabel = "SECONDS",
+      defaultValue = "270",
+      description = "With --cluster, end a run after this time (default ${DEFAULT-VALUE}).")
   private int longestSeconds;
 
   enum Engine {
     HASHMAP,
-    ROCKSDB,
-    FORST,
+
     CAIRN
   }
 
-  /** Takes the options that this mode shares with the others. */
-  public void configure(boolean largeState, int longestRunSeconds) {
-    large = largeState;
-    longestSeconds = longestRunSeconds;
-  }
-
   /** Measures the queries, or the usual ones if the list is empty. */
-  public void measure(
+  void measure(
       List<Integer> chosen, @Nullable Long events, long perSecond, Path work, BenchReport report)
       throws Exception {
-    List<Integer> usual = large ? List.copyOf(LargeSizes.EVENTS.keySet()) : USUAL_QUERIES;
-    report.setting("memory", memory());
-    report.setting("the page cache is limited", large && MemoryLimit.isPossible());
+
+    report.setting("memory", MEMORY);
+
     List<Map<Engine, Result>> all = new ArrayList<>();
     try (KafkaServer broker = KafkaServer.start(work)) {
       System.out.println(HEADER);
-      for (int query : chosen.isEmpty() ? usual : chosen) {
-        long count =
-            events != null
-                ? events
-                : large ? LargeSizes.EVENTS.getOrDefault(query, USUAL_EVENTS) : USUAL_EVENTS;
+      for (int query : chosen.isEmpty() ? USUAL_QUERIES : chosen) {
+        long count = events != null ? events : USUAL_EVENTS;
         Map<Engine, Result> results = new EnumMap<>(Engine.class);
         for (Engine engine : engines()) {
           try (EventTopic topic =
@@ -114,14 +107,7 @@ public final class KafkaComparison {
   }
 
   private List<Engine> engines() {
-    List<Engine> all = List.of(Engine.values());
-    return !engines.isEmpty() ? engines : large ? all.subList(1, all.size()) : all;
-  }
-
-  private SqlEngine.Memory memory() {
-    return large
-        ? new SqlEngine.Memory(LargeSizes.HEAP_MIB, LargeSizes.STATE_MIB)
-        : new SqlEngine.Memory(2_048, 512);
+    return engines.isEmpty() ? List.of(Engine.values()) : engines;
   }
 
   private static String script(int query, EventTopic topic, Path work)
@@ -137,23 +123,15 @@ public final class KafkaComparison {
   }
 
   private Result run(Engine which, String script, EventTopic topic, Path work) throws Exception {
-    MemoryLimit limit = null;
+
     try (SqlEngine engine =
         which == Engine.CAIRN
-            ? CairnCluster.start(1, 2, memory())
-            : new FlinkCluster(which.name().toLowerCase(Locale.ROOT), memory(), work)) {
-      if (engine instanceof FlinkCluster flink) {
-        flink.start(script, memory());
-      } else if (engine instanceof CairnCluster cairn) {
-        cairn.apply(script);
-      }
-      limit = large ? new MemoryLimit(engine.pids().get(0)) : null;
+            ? CairnCluster.start(1, 2, MEMORY)
+            : new FlinkCluster(which.name().toLowerCase(Locale.ROOT), MEMORY, work)) {
+      engine.submit(script);
+
       return new KafkaRun(engine, topic)
           .measure(Duration.ofSeconds(longestSeconds), Duration.ofSeconds(latencySeconds));
-    } finally {
-      if (limit != null) {
-        limit.close();
-      }
     }
   }
 
@@ -176,17 +154,8 @@ public final class KafkaComparison {
     if (!engines().contains(Engine.CAIRN)) {
       return;
     }
-    for (Engine peer : engines()) {
-      if (peer != Engine.CAIRN) {
-        Target target = peer == Engine.HASHMAP && !large ? Target.atLeast(1) : null;
-        report.metric("speedOver" + peer, overPeer(all, results -> rate(results, peer)), target);
-      }
-    }
-    if (large) {
-      double ratio =
-          overPeer(
-              all, results -> Math.max(rate(results, Engine.ROCKSDB), rate(results, Engine.FORST)));
-      report.metric("speedOverTheBetterOnDisk", ratio, Target.atLeast(3));
+    if (engines().contains(Engine.HASHMAP)) {
+      report.metric("speedOverHASHMAP", overFlink(all), Target.atLeast(1));
     }
     for (Engine engine : engines()) {
       summarizePauses(engine, all.stream().map(results -> results.get(engine)).toList(), report);
@@ -217,12 +186,11 @@ public final class KafkaComparison {
     return run == null ? 0 : run.perSecond();
   }
 
-  /** Returns the geometric mean of Cairn's rate over another. */
-  private static double overPeer(
-      List<Map<Engine, Result>> all, ToDoubleFunction<Map<Engine, Result>> peer) {
+  /** Returns the geometric mean of Cairn's rate over Flink's. */
+  private static double overFlink(List<Map<Engine, Result>> all) {
     return Math.exp(
         all.stream()
-            .mapToDouble(one -> Math.log(rate(one, Engine.CAIRN) / peer.applyAsDouble(one)))
+            .mapToDouble(one -> Math.log(rate(one, Engine.CAIRN) / rate(one, Engine.HASHMAP)))
             .average()
             .orElse(Double.NaN));
   }

@@ -92,7 +92,7 @@ final class KafkaRun {
       long committed = topic.committed();
       long now = System.nanoTime();
       if (committed >= events || (committed > before && now - deadlineNanos > 0)) {
-        return new Moment(now, committed, processorNanos());
+        return new Moment(now, committed, engine.processorNanos());
       }
       if (now - deadlineNanos > SqlEngine.BOUND.toNanos()) {
         throw new IOException("the job has stopped after " + committed + " events");
@@ -130,14 +130,6 @@ final class KafkaRun {
   private static double median(List<Checkpoint> checkpoints, ToLongFunction<Checkpoint> value) {
     return Contender.median(
         checkpoints.stream().map(one -> (double) value.applyAsLong(one)).toList());
-  }
-
-  private long processorNanos() {
-    return engine.pids().stream()
-        .flatMap(pid -> ProcessHandle.of(pid).stream())
-        .flatMap(process -> process.info().totalCpuDuration().stream())
-        .mapToLong(Duration::toNanos)
-        .sum();
   }
 
   private long residentBytes() throws IOException {

@@ -99,7 +99,8 @@ public final class PausesCommand implements Callable<Integer> {
     return cluster.processes().directory().resolve("output");
   }
 
-  private static void apply(CairnCluster cluster, long rows, int version) throws IOException {
+  private static void apply(CairnCluster cluster, long rows, int version)
+      throws IOException, InterruptedException {
     cluster.apply(SCRIPT.formatted(rows, ROW_BYTES, outputOf(cluster).toUri(), version));
   }
 

@@ -24,7 +24,7 @@ interface SqlEngine extends Closeable {
   /**
    * The memory of the process that runs the tasks.
    *
-   * @param stateMebibytes what the state may take outside the heap, and on Cairn also as objects
+   * @param stateMebibytes what the state may take outside the heap
    */
   record Memory(int heapMebibytes, int stateMebibytes) {
     List<String> jvm() {
@@ -36,11 +36,26 @@ interface SqlEngine extends Closeable {
     }
   }
 
+  /** Submits a script with a parallelism of 2. */
+  void submit(String script) throws IOException, InterruptedException;
+
   /** Returns the ids of all processes. The one that runs the tasks comes first. */
   List<Long> pids();
 
+  /** Returns the processor time that all processes have used. */
+  default long processorNanos() {
+    return pids().stream()
+        .flatMap(pid -> ProcessHandle.of(pid).stream())
+        .flatMap(process -> process.info().totalCpuDuration().stream())
+        .mapToLong(Duration::toNanos)
+        .sum();
+  }
+
   /** Returns the latest checkpoints, and fails if the job has failed or restarted. */
   List<Checkpoint> checkpoints() throws IOException, InterruptedException;
+
+  /** Returns whether the job has processed all of its input. */
+  boolean hasFinished() throws IOException, InterruptedException;
 
   /** Leaves the snapshots that have been taken so far out of {@link #pauses}. */
   void endWarmUp() throws IOException;

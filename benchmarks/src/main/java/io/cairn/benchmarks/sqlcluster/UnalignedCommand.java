@@ -43,9 +43,6 @@ import picocli.CommandLine.Option;
 public final class UnalignedCommand implements Callable<Integer> {
   private static final SqlEngine.Memory MEMORY = new SqlEngine.Memory(1_024, 256);
 
-  /** The job runs at full speed for this many checkpoints, which warms its process up. */
-  private static final int FAST_CHECKPOINTS = 15;
-
   /** Asking more often would take processor time from the engines. */
   private static final int POLL_MILLIS = 1_000;
 
@@ -55,7 +52,7 @@ public final class UnalignedCommand implements Callable<Integer> {
    */
   private static final String SCRIPT =
       """
-      SET 'execution.checkpointing.interval' = '1 s';
+      SET 'execution.checkpointing.interval' = '%d ms';
       SET 'execution.checkpointing.unaligned.enabled' = 'true';
       CREATE TEMPORARY FUNCTION service AS 'io.cairn.benchmarks.sql.ServiceCall';
 
@@ -101,6 +98,18 @@ public final class UnalignedCommand implements Callable<Integer> {
   private int checkpoints;
 
   @Option(
+      names = "--warmup",
+      defaultValue = "15",
+      description = "The checkpoints at full speed before each slowdown (${DEFAULT-VALUE}).")
+  private int warmup;
+
+  @Option(
+      names = "--interval-millis",
+      defaultValue = "1000",
+      description = "The checkpoint interval (${DEFAULT-VALUE}).")
+  private int intervalMillis;
+
+  @Option(
       names = "--call-millis",
       defaultValue = "20",
       description = "The duration of a slow call (${DEFAULT-VALUE}).")
@@ -112,6 +121,8 @@ public final class UnalignedCommand implements Callable<Integer> {
     report.setting("rounds", rounds);
     report.setting("checkpoints of a round", checkpoints);
     report.setting("milliseconds of a slow call", callMillis);
+    report.setting("checkpoints before", warmup);
+    report.setting("interval in ms", intervalMillis);
     report.setting("memory", MEMORY);
     Map<String, List<Checkpoint>> ofFlink = new TreeMap<>();
     List<Checkpoint> ofCairn = new ArrayList<>();
@@ -119,18 +130,18 @@ public final class UnalignedCommand implements Callable<Integer> {
     work.run(
         directory -> {
           Path slow = directory.resolve("slow");
-          String script = SCRIPT.formatted(slow, callMillis);
+          String script = SCRIPT.formatted(intervalMillis, slow, callMillis);
           for (int round = 0; round < rounds; round++) {
             for (String backend : backends) {
               try (FlinkCluster flink = new FlinkCluster(backend, MEMORY, directory)) {
-                flink.start(script, MEMORY);
+                flink.submit(script);
                 ofFlink
                     .computeIfAbsent(backend.toUpperCase(Locale.ROOT), any -> new ArrayList<>())
                     .addAll(afterSlowdown(backend, flink, slow));
               }
             }
             try (CairnCluster cairn = CairnCluster.start(1, 2, MEMORY)) {
-              cairn.apply(script);
+              cairn.submit(script);
               List<Checkpoint> measured = afterSlowdown("cairn", cairn, slow);
               ofCairn.addAll(measured);
               untilLastAck.addAll(untilLastAck(cairn, measured));
@@ -152,7 +163,7 @@ public final class UnalignedCommand implements Callable<Integer> {
 
   private List<Checkpoint> afterSlowdown(String name, SqlEngine engine, Path slow)
       throws IOException, InterruptedException {
-    var unused = next(engine, 0, FAST_CHECKPOINTS);
+    var unused = next(engine, 0, warmup);
     Files.createDirectory(slow);
     Await.until(SqlEngine.BOUND, () -> filesIn(slow) == 2, () -> "both subtasks have become slow");
     long last = engine.checkpoints().stream().mapToLong(Checkpoint::id).max().orElseThrow();

@@ -7,19 +7,9 @@ package io.cairn.nexmark;
  * @param rows the number of rows
  * @param sum the sum of the rows' hashes
  */
-public record Digest(long rows, long sum) {
+record Digest(long rows, long sum) {
   /** The digest of no rows. */
-  public static final Digest EMPTY = new Digest(0, 0);
-
-  /** Returns the digest of one row that is given as text. */
-  public static Digest of(String row) {
-    return new Digest(1, mix(row.hashCode()));
-  }
-
-  /** Returns the digest of the rows of both digests. */
-  public Digest plus(Digest other) {
-    return new Digest(rows + other.rows, sum + other.sum);
-  }
+  static final Digest EMPTY = new Digest(0, 0);
 
   /**
    * Scrambles a hash, so that exchanging values between two rows changes the sum of their hashes.

@@ -1,5 +1,6 @@
 package io.cairn.nexmark;
 
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Set;
@@ -27,7 +28,10 @@ public final class DigestTable implements DynamicTableSink {
 
   private final RowData.FieldGetter[] columns;
 
-  private DigestTable(RowData.FieldGetter[] columns) {
+  private final RunMeter meter;
+
+  private DigestTable(RowData.FieldGetter[] columns, RunMeter meter) {
+    this.meter = meter;
     this.columns = columns;
   }
 
@@ -39,13 +43,14 @@ public final class DigestTable implements DynamicTableSink {
   @Override
   public SinkRuntimeProvider getSinkRuntimeProvider(DynamicTableSink.Context context) {
     RowData.FieldGetter[] counted = columns;
-    Sink<RowData> sink = task -> new DigestWriter(counted);
+    RunMeter reportTo = meter;
+    Sink<RowData> sink = task -> new DigestWriter(counted, reportTo);
     return SinkV2Provider.of(sink);
   }
 
   @Override
   public DynamicTableSink copy() {
-    return new DigestTable(columns);
+    return new DigestTable(columns, meter);
   }
 
   @Override
@@ -55,10 +60,12 @@ public final class DigestTable implements DynamicTableSink {
 
   private static final class DigestWriter implements SinkWriter<RowData> {
     private final RowData.FieldGetter[] columns;
+    private final RunMeter meter;
     private long rows;
     private long sum;
 
-    DigestWriter(RowData.FieldGetter[] columns) {
+    DigestWriter(RowData.FieldGetter[] columns, RunMeter meter) {
+      this.meter = meter;
       this.columns = columns;
     }
 
@@ -74,10 +81,9 @@ public final class DigestTable implements DynamicTableSink {
     }
 
     @Override
-    public void flush(boolean endOfInput) {
+    public void flush(boolean endOfInput) throws IOException {
       if (endOfInput) {
-        RunMeter.add(new Digest(rows, sum));
-        RunMeter.end();
+        meter.end(new Digest(rows, sum));
       }
     }
 
@@ -99,7 +105,7 @@ public final class DigestTable implements DynamicTableSink {
 
     @Override
     public Set<ConfigOption<?>> optionalOptions() {
-      return Set.of(COLUMNS);
+      return Set.of(COLUMNS, RunMeter.FILE);
     }
 
     @Override
@@ -108,7 +114,8 @@ public final class DigestTable implements DynamicTableSink {
       helper.validate();
       RowData.FieldGetter[] all = Columns.of(context);
       int counted = Math.min(all.length, helper.getOptions().get(COLUMNS));
-      return new DigestTable(Arrays.copyOf(all, counted));
+      return new DigestTable(
+          Arrays.copyOf(all, counted), new RunMeter(helper.getOptions().get(RunMeter.FILE)));
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.cairn.nexmark;
 
-import io.cairn.examples.nexmark.Events;
 import io.cairn.nexmark.EventSource.Split;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,7 +23,7 @@ final class EventReader implements SourceReader<RowData, Split> {
   private static final long POLL_MILLIS = 20;
 
   private final EventSource source;
-  private final Events events;
+  private final EventRows events;
   private final CompletableFuture<Void> assigned = new CompletableFuture<>();
 
   /** The number of the next event of each split. */
@@ -35,7 +34,7 @@ final class EventReader implements SourceReader<RowData, Split> {
 
   EventReader(EventSource source) {
     this.source = source;
-    this.events = new Events(source.perSecond());
+    this.events = new EventRows(source);
     this.released = source.releaseFile().isEmpty() ? Long.MAX_VALUE : 0;
   }
 
@@ -59,7 +58,7 @@ final class EventReader implements SourceReader<RowData, Split> {
     }
     if (!begun) {
       begun = true;
-      RunMeter.begin();
+      source.meter().begin();
     }
     int behind = 0;
     for (int split = 1; split < next.length; split++) {
@@ -73,11 +72,11 @@ final class EventReader implements SourceReader<RowData, Split> {
       return InputStatus.NOTHING_AVAILABLE;
     }
     if (number == source.events()) {
-      RunMeter.end();
+      source.meter().end(Digest.EMPTY);
       return InputStatus.END_OF_INPUT;
     }
     next[behind] += EventSource.SPLITS;
-    output.collect(EventRows.of(events.event(number)));
+    output.collect(events.row(number));
     return InputStatus.MORE_AVAILABLE;
   }
 
@@ -91,11 +90,6 @@ final class EventReader implements SourceReader<RowData, Split> {
   @Override
   public List<Split> snapshotState(long checkpointId) {
     return Arrays.stream(next).mapToObj(Split::new).toList();
-  }
-
-  @Override
-  public void notifyCheckpointComplete(long checkpointId) {
-    RunMeter.checkpointCompleted(checkpointId);
   }
 
   @Override

@@ -29,8 +29,10 @@ import org.jspecify.annotations.Nullable;
  * @param perSecond the number of events per second of event time
  * @param releaseFile the path of a {@link ReleaseFile}, or an empty string if all events are
  *     available at once
+ * @param fullText whether the events have {@link FullText}
  */
-record EventSource(long events, long perSecond, String releaseFile)
+record EventSource(
+    long events, long perSecond, String releaseFile, boolean fullText, RunMeter meter)
     implements Source<RowData, EventSource.Split, List<EventSource.Split>> {
   /** The number of splits. They divide evenly among one, two, three or six readers. */
   static final int SPLITS = 6;

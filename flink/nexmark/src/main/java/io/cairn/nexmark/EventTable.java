@@ -21,6 +21,9 @@ public final class EventTable implements ScanTableSource {
   private static final ConfigOption<String> RELEASE_FILE =
       ConfigOptions.key("release-file").stringType().defaultValue("");
 
+  private static final ConfigOption<Boolean> FULL_TEXT =
+      ConfigOptions.key("full-text").booleanType().defaultValue(false);
+
   private final EventSource source;
 
   private EventTable(EventSource source) {
@@ -61,7 +64,7 @@ public final class EventTable implements ScanTableSource {
 
     @Override
     public Set<ConfigOption<?>> optionalOptions() {
-      return Set.of(RELEASE_FILE);
+      return Set.of(RELEASE_FILE, FULL_TEXT, RunMeter.FILE);
     }
 
     @Override
@@ -70,7 +73,12 @@ public final class EventTable implements ScanTableSource {
       helper.validate();
       ReadableConfig options = helper.getOptions();
       return new EventTable(
-          new EventSource(options.get(EVENTS), options.get(PER_SECOND), options.get(RELEASE_FILE)));
+          new EventSource(
+              options.get(EVENTS),
+              options.get(PER_SECOND),
+              options.get(RELEASE_FILE),
+              options.get(FULL_TEXT),
+              new RunMeter(options.get(RunMeter.FILE))));
     }
   }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,11 +60,15 @@ public record NexmarkSql(long events, long perSecond, Optional<ReleaseFile> rele
 
   /** Returns the statements that declare the events, and the views that the queries read. */
   public List<String> tables() {
+    return tables("");
+  }
+
+  private List<String> tables(String moreOptions) {
     String options =
         "'connector' = 'nexmark', 'events' = '%d', 'events-per-second' = '%d'"
                 .formatted(events, perSecond)
             + release.map(file -> ", 'release-file' = '" + file.path() + "'").orElse("");
-    return statements("tables", Map.of("source", options));
+    return statements("tables", Map.of("source", options + moreOptions));
   }
 
   /**
@@ -73,20 +78,26 @@ public record NexmarkSql(long events, long perSecond, Optional<ReleaseFile> rele
    */
   public Script toFiles(List<Integer> queries, String output) {
     return script(
+        tables(),
         queries,
         output,
         query -> "'connector' = 'nexmark-changelog', 'path' = '%s/q%d'".formatted(output, query));
   }
 
   /**
-   * Returns a job that reports the digest of a query's result to the {@link RunMeter}.
-   *
-   * @param output the URI of a directory, which only the query {@link #LOG_TO_FILES} uses
+   * Returns a job whose events have their {@link FullText}, and which reports its duration and the
+   * digest of its result to the file of a {@link RunMeter}. The query {@link #LOG_TO_FILES} has no
+   * digest, and writes beside that file.
    */
-  public Script toDigest(int query, String output) {
+  public Script measured(int query, Path meterFile) {
     boolean ties = query == LAST_BID && perSecond > DISTINCT_TIMES_PER_SECOND;
     String columns = ties ? ", 'columns' = '" + LAST_BID_UNIQUE_COLUMNS + "'" : "";
-    return script(List.of(query), output, same -> "'connector' = 'nexmark-digest'" + columns);
+    String meter = ", 'meter-file' = '" + meterFile + "'";
+    return script(
+        tables(", 'full-text' = 'true'" + meter),
+        List.of(query),
+        "file://" + meterFile.resolveSibling("output"),
+        same -> "'connector' = 'nexmark-digest'" + columns + meter);
   }
 
   /** Returns a job for one query, whose table of events and whose result have the given options. */
@@ -96,8 +107,9 @@ public record NexmarkSql(long events, long perSecond, Optional<ReleaseFile> rele
     return new Script(all.subList(0, all.size() - 1), List.of(all.get(all.size() - 1)));
   }
 
-  private Script script(List<Integer> queries, String output, IntFunction<String> sink) {
-    List<String> definitions = new ArrayList<>(tables());
+  private static Script script(
+      List<String> tables, List<Integer> queries, String output, IntFunction<String> sink) {
+    List<String> definitions = new ArrayList<>(tables);
     List<String> inserts = new ArrayList<>();
     for (int query : queries) {
       String name = "q" + query;

@@ -68,10 +68,9 @@ public record StateMemory(long bytes, int writeBufferPercent, long objectBytes) 
     return Runtime.getRuntime().maxMemory() / 100 * percent;
   }
 
-  /** Returns the default budget. Benchmarks change its size with a system property. */
+  /** Returns the default budget. */
   public static StateMemory ofDefaultSizes() {
-    return new StateMemory(
-        Long.getLong("cairn.state.memoryBytes", DEFAULT_BYTES), DEFAULT_WRITE_BUFFER_PERCENT);
+    return new StateMemory(DEFAULT_BYTES, DEFAULT_WRITE_BUFFER_PERCENT);
   }
 
   /** Returns the share of the write buffers in bytes. */

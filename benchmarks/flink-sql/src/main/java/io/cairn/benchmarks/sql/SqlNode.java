@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.flink.configuration.Configuration;
@@ -15,7 +16,7 @@ import org.apache.flink.runtime.taskexecutor.TaskManagerRunner;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.table.api.bridge.java.StreamTableEnvironment;
 
-/** The main class of Flink's processes in {@code bin/bench nexmark --sql --cluster}. */
+/** The main class of Flink's processes in the benchmarks of Flink SQL. */
 public final class SqlNode {
   private static final Pattern SET = Pattern.compile("SET '(.*)' = '(.*)';\n");
   private static final String JOB = "EXECUTE STATEMENT SET";
@@ -26,12 +27,19 @@ public final class SqlNode {
    * Runs until it is killed, or prints a script. A JobManager submits its script to itself, and
    * then prints {@code ready} and the job's id.
    *
-   * @param args {@code script QUERY SOURCE-OPTIONS SINK-OPTIONS}, or {@code jobmanager} or {@code
-   *     taskmanager} with the file of the script and Flink's settings, each as {@code KEY=VALUE}
+   * @param args {@code script QUERY SOURCE-OPTIONS SINK-OPTIONS}, or {@code measured QUERY EVENTS
+   *     PER-SECOND METER-FILE}, or {@code jobmanager} or {@code taskmanager} with the file of the
+   *     script and Flink's settings, each as {@code KEY=VALUE}
    */
   public static void main(String[] args) throws Exception {
     if (args[0].equals("script")) {
       System.out.print(NexmarkSql.between(args[2], Integer.parseInt(args[1]), args[3]).text());
+      return;
+    }
+    if (args[0].equals("measured")) {
+      NexmarkSql sql =
+          new NexmarkSql(Long.parseLong(args[2]), Long.parseLong(args[3]), Optional.empty());
+      System.out.print(sql.measured(Integer.parseInt(args[1]), Path.of(args[4])).text());
       return;
     }
     Map<String, String> values = new HashMap<>();

@@ -1,6 +1,6 @@
 /**
- * The processes of {@code bin/bench nexmark --sql}, which run the same Flink SQL on Flink and on
- * Cairn. Begin reading at {@link io.cairn.benchmarks.sql.SqlWorker}.
+ * Flink's processes in the benchmarks of Flink SQL, and a function that their jobs call. Begin
+ * reading at {@link io.cairn.benchmarks.sql.SqlNode}.
  */
 @NullMarked
 package io.cairn.benchmarks.sql;
