@@ -42,9 +42,13 @@ final class Crc32c {
 
   static int of(Path file) throws IOException {
     CRC32C crc = new CRC32C();
-    // The buffer is off-heap, so the kernel copies the data directly into it.
-    ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
     try (FileChannel in = FileChannel.open(file, StandardOpenOption.READ)) {
+      // The kernel copies directly into a buffer off the heap, but such a buffer is slow to create.
+      long size = in.size();
+      ByteBuffer buffer =
+          size < BUFFER_BYTES
+              ? ByteBuffer.allocate((int) size + 1)
+              : ByteBuffer.allocateDirect(BUFFER_BYTES);
       while (in.read(buffer) >= 0) {
         crc.update(buffer.flip());
         buffer.clear();

@@ -90,6 +90,13 @@ public record LocalSnapshot(Path directory, List<SnapshotFile> files, Bytes cont
     return new SnapshotFile(name, writer, Files.size(file), Crc32c.of(file), immutable);
   }
 
+  /** Writes a file with {@link DurableFiles#writeUnnamed}, and returns its description. */
+  public static SnapshotFile write(Path directory, String name, UUID writer, byte[] content)
+      throws IOException {
+    DurableFiles.writeUnnamed(directory.resolve(name), content);
+    return new SnapshotFile(name, writer, content.length, Crc32c.of(content), false);
+  }
+
   /** Returns this snapshot without the {@link #AHEAD_MARKER} and the files that follow it. */
   public LocalSnapshot withoutFilesAhead() {
     List<SnapshotFile> needed =

@@ -31,13 +31,14 @@ final class MemberWriter {
   MemberWriter(UploadRequest request, List<SnapshotIndex> bases, SegmentSeries segments) {
     this.request = request;
     this.segments = segments;
-    this.buffer = segments.blockBuffer();
+
     this.reusable = BaseFiles.reusable(bases, request.local().files());
     totalBytes =
         request.local().files().stream()
             .filter(file -> !reusable.containsKey(file))
             .mapToLong(SnapshotFile::length)
             .sum();
+    this.buffer = segments.blockBuffer(totalBytes);
   }
 
   /** Returns the total size of the files that must be written. */

@@ -50,7 +50,7 @@ final class SegmentSeries {
    */
   private final List<String> closed = new ArrayList<>();
 
-  private final byte[] blockBuffer = new byte[BLOCK_BYTES];
+  private byte[] blockBuffer = {};
   private final long leastBytes;
   private long segmentBytes;
   private long writtenBefore;
@@ -87,8 +87,12 @@ final class SegmentSeries {
     return key.jobRoot() + "/" + path;
   }
 
-  /** Returns a buffer for one block. All callers get the same buffer. */
-  byte[] blockBuffer() {
+  /** Returns a buffer for one block. It is shared, and no larger than a snapshot needs. */
+  byte[] blockBuffer(long snapshotBytes) {
+    int needed = (int) Math.min(BLOCK_BYTES, snapshotBytes);
+    if (blockBuffer.length < needed) {
+      blockBuffer = new byte[needed];
+    }
     return blockBuffer;
   }
 

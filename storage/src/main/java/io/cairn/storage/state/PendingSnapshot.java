@@ -1,7 +1,6 @@
 package io.cairn.storage.state;
 
 import io.cairn.storage.snapshot.Bytes;
-import io.cairn.storage.snapshot.DurableFiles;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.snapshot.SnapshotFile;
 import java.io.IOException;
@@ -150,12 +149,9 @@ public final class PendingSnapshot {
         (aheadNames.contains(file.name()) ? ahead : files).add(file);
       }
     }
-    String name = LocalSnapshot.TASK_STATE_FILE;
-    DurableFiles.writeUnnamed(directory.resolve(name), operatorState);
-    files.add(LocalSnapshot.describe(directory, name, writer, false));
+    files.add(LocalSnapshot.write(directory, LocalSnapshot.TASK_STATE_FILE, writer, operatorState));
     if (!ahead.isEmpty()) {
-      DurableFiles.writeUnnamed(directory.resolve(LocalSnapshot.AHEAD_MARKER), new byte[0]);
-      files.add(LocalSnapshot.describe(directory, LocalSnapshot.AHEAD_MARKER, writer, false));
+      files.add(LocalSnapshot.write(directory, LocalSnapshot.AHEAD_MARKER, writer, new byte[0]));
       files.addAll(ahead);
     }
     checkNotCancelled();
