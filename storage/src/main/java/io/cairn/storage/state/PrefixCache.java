@@ -4,6 +4,7 @@ import io.cairn.api.bare.ByteRange;
 import io.cairn.storage.state.rows.EncodedKey;
 import io.cairn.storage.state.rows.EntryMap;
 import io.cairn.storage.state.rows.PackedRows;
+import io.cairn.storage.state.rows.RowCache;
 import io.cairn.storage.state.rows.WriteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -13,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * and a row is one of its key-value pairs. A join scans the few rows of one prefix for each record,
  * and RocksDB needs five microseconds or more to begin a scan.
  *
- * <p>If a prefix has few rows, all of them are therefore kept as one entry of the {@link
- * TableCache}. The entry's value is a sequence of {@link PackedRows}, and its int field <i>mark</i>
- * holds the number of rows. The entry is created when the prefix is scanned or gets its first row,
- * and each write updates it. The entry is never dirty, because the changed rows have entries of
- * their own. None of this is done before the table's first scan of a prefix.
+ * <p>If a prefix has few rows, all of them are therefore kept as one entry of the {@link RowCache}.
+ * The entry's value is a sequence of {@link PackedRows}, and its field <i>mark</i> holds the number
+ * of rows. The entry is created when the prefix is scanned or gets its first row, and each write
+ * updates it. The entry is never dirty, because the changed rows have entries of their own. None of
+ * this is done before the table's first scan of a prefix.
  */
 final class PrefixCache {
   private static final int MAX_ROWS = 128;
@@ -32,7 +33,7 @@ final class PrefixCache {
    */
   private static final int CHANGED_WORDS = 1 << 10;
 
-  private final TableCache cache;
+  private final RowCache cache;
   private final TableFamily family;
   private final Runnable foundNothing;
   private final EncodedKey prefix = new EncodedKey();
@@ -50,7 +51,7 @@ final class PrefixCache {
    *
    * @param foundNothing is called after a scan of RocksDB that found no rows
    */
-  PrefixCache(TableCache cache, TableFamily family, Runnable foundNothing) {
+  PrefixCache(RowCache cache, TableFamily family, Runnable foundNothing) {
     this.cache = cache;
     this.family = family;
     this.foundNothing = foundNothing;
@@ -122,7 +123,7 @@ final class PrefixCache {
       int entry = cache.reserve(prefix, rows.length());
       cache.entries().setValue(entry, 0, rows.data(), 0, rows.length());
       cache.entries().setMark(entry, rows.count());
-      cache.setFlags(entry, TableCache.VALUE);
+      cache.setFlags(entry, RowCache.VALUE);
       if (rows.count() > 0) {
         cache.missed();
       }
@@ -150,7 +151,7 @@ final class PrefixCache {
       entry = cache.reserve(prefix, (int) rowBytes);
       cache.entries().setValueLength(entry, 0);
       cache.entries().setMark(entry, 0);
-      cache.setFlags(entry, TableCache.VALUE);
+      cache.setFlags(entry, RowCache.VALUE);
     }
     if (entry == EntryMap.NONE) {
       return;
@@ -184,7 +185,7 @@ final class PrefixCache {
     int rest = entries.valueLength(before) - place - removed;
     long added = (long) PackedRows.HEADER_BYTES + row.length() + kept + length;
     if (!fits(rows, place + added + rest)) {
-      cache.setFlags(before, TableCache.UNKNOWN);
+      cache.setFlags(before, RowCache.UNKNOWN);
       return;
     }
     int size = place + (int) added + rest;
@@ -204,7 +205,7 @@ final class PrefixCache {
     return keepsRows
         && rows <= MAX_ROWS
         && bytes <= MAX_BYTES
-        && TableCache.fits(prefix, (int) bytes);
+        && RowCache.fits(prefix, (int) bytes);
   }
 
   private int search(int entry, EncodedKey row) {

@@ -1,12 +1,5 @@
 package io.cairn.storage.state;
 
-import static io.cairn.storage.state.TableCache.ABSENT;
-import static io.cairn.storage.state.TableCache.APPENDED;
-import static io.cairn.storage.state.TableCache.DIRTY;
-import static io.cairn.storage.state.TableCache.UNKNOWN;
-import static io.cairn.storage.state.TableCache.UNSTORED;
-import static io.cairn.storage.state.TableCache.VALUE;
-
 import io.cairn.api.bare.ByteRange;
 import io.cairn.api.bare.RowCursor;
 import io.cairn.api.bare.RowKey;
@@ -16,8 +9,8 @@ import io.cairn.storage.state.rows.CurrentKey;
 import io.cairn.storage.state.rows.EncodedKey;
 import io.cairn.storage.state.rows.EntryMap;
 import io.cairn.storage.state.rows.PackedRows;
+import io.cairn.storage.state.rows.RowCache;
 import io.cairn.storage.state.rows.WriteBuffer;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * classes keep most reads and writes away from RocksDB:
  *
  * <ul>
- *   <li>{@link TableCache} holds recently used rows, and delays writing their changes.
+ *   <li>{@link RowCache} holds recently used rows, and delays writing their changes.
  *   <li>{@link PrefixCache} holds all rows of recently used small prefixes.
  *   <li>{@link TableFamily} knows most keys and prefixes that RocksDB does not have.
  * </ul>
@@ -39,10 +32,13 @@ import org.jspecify.annotations.Nullable;
 final class RowTable implements Rows {
   private static final byte[] NOTHING = {};
 
+  /** Writing this many rows at a checkpoint barrier takes about 20 ms. */
+  private static final int MAX_DIRTY_ROWS = 16 << 10;
+
   private final String name;
   private final TableStore store;
   private final TableFamily family;
-  private final TableCache cache;
+  private final RowCache cache;
   private final PrefixCache prefixes;
   private final EncodedKey row = new EncodedKey();
   private final ByteRange found = new ByteRange();
@@ -53,24 +49,16 @@ final class RowTable implements Rows {
     this.name = name;
     this.store = store;
     this.family = family;
-    this.cache = new TableCache(family, cacheBudget);
+    this.cache = new RowCache(family, cacheBudget, MAX_DIRTY_ROWS);
     this.prefixes = new PrefixCache(cache, family, this::foundNothing);
   }
 
   @Override
   public @Nullable ByteRange get(RowKey key) {
     check(key.keyGroup());
-    int at = cache.find(row.set(key));
+    int at = cache.findWhole(row.set(key));
     if (at != EntryMap.NONE) {
-      EntryMap entries = cache.entries();
-      int flags = entries.flags(at);
-      if ((flags & VALUE) != 0) {
-        return found.set(entries.data(), entries.valueOffset(at), entries.valueLength(at));
-      }
-      if ((flags & ABSENT) != 0) {
-        return null;
-      }
-      cache.flush(at);
+      return cache.value(at, found);
     }
     family.filterKeys();
     if (!family.mayHave(row)) {
@@ -82,15 +70,8 @@ final class RowTable implements Rows {
   /** Reads the current row from RocksDB, and caches it. */
   private @Nullable ByteRange read() {
     byte[] stored = family.read(row);
-    byte[] value = stored == null ? NOTHING : stored;
-    if (cachesReads && TableCache.fits(row, value.length)) {
-      int at = cache.reserve(row, value.length);
-      cache.entries().setValue(at, 0, value, 0, value.length);
-      cache.entries().setMark(at, value.length);
-      cache.setFlags(at, stored == null ? ABSENT | UNSTORED : VALUE);
-      if (stored != null) {
-        cache.missed();
-      }
+    if (cachesReads) {
+      cache.remember(row, stored);
     }
     if (stored == null) {
       foundNothing();
@@ -110,68 +91,22 @@ final class RowTable implements Rows {
   @Override
   public void put(RowKey key, byte[] bytes, int offset, int length) {
     beginWrite(key, bytes, offset, length);
-    setValue(TableCache.fits(row, length), bytes, offset, length);
+    cache.put(row, bytes, offset, length);
+    prefixes.written(WriteBuffer.Kind.VALUE, row, bytes, offset, length);
   }
 
   @Override
   public void putUncached(RowKey key, byte[] bytes, int offset, int length) {
     beginWrite(key, bytes, offset, length);
-    setValue(false, bytes, offset, length);
-  }
-
-  private void setValue(boolean cached, byte[] bytes, int offset, int length) {
-    if (cached) {
-      int at = cache.reserve(row, length);
-      EntryMap entries = cache.entries();
-      if (entries.flags(at) == VALUE && hasValue(at, bytes, offset, length)) {
-        return;
-      }
-      entries.setValue(at, 0, bytes, offset, length);
-      entries.setMark(at, 0);
-      cache.setFlags(at, VALUE | DIRTY | (knownFlags(at) & UNSTORED));
-    } else {
-      cache.discard(row);
-      writeThrough(WriteBuffer.Kind.VALUE, bytes, offset, length);
-    }
+    cache.putUncached(row, bytes, offset, length);
     prefixes.written(WriteBuffer.Kind.VALUE, row, bytes, offset, length);
-  }
-
-  private boolean hasValue(int at, byte[] bytes, int offset, int length) {
-    EntryMap entries = cache.entries();
-    int from = entries.valueOffset(at);
-    return Arrays.equals(
-        entries.data(), from, from + entries.valueLength(at), bytes, offset, offset + length);
   }
 
   @Override
   public void append(RowKey key, byte[] bytes, int offset, int length) {
     beginWrite(key, bytes, offset, length);
-    int at = cache.find(row);
-    int cached = at == EntryMap.NONE ? 0 : cache.entries().valueLength(at);
-    if (at != EntryMap.NONE && (length > EncodedKey.MAX_ENTRY_BYTES || !fits(cached + length))) {
-      cache.flush(at);
-      cache.setFlags(at, UNKNOWN);
-      cached = 0;
-    }
-    if (fits(length)) {
-      at = cache.reserve(row, cached + length);
-      EntryMap entries = cache.entries();
-      int flags = knownFlags(at);
-      boolean continues = (flags & (VALUE | APPENDED)) != 0;
-      if (!continues) {
-        entries.setMark(at, 0);
-        flags = flags == UNKNOWN ? APPENDED : VALUE | (flags & UNSTORED);
-      }
-      entries.setValue(at, continues ? entries.valueLength(at) : 0, bytes, offset, length);
-      cache.setFlags(at, flags | DIRTY);
-    } else {
-      writeThrough(WriteBuffer.Kind.MERGE, bytes, offset, length);
-    }
+    cache.append(row, bytes, offset, length);
     prefixes.written(WriteBuffer.Kind.MERGE, row, bytes, offset, length);
-  }
-
-  private boolean fits(int valueLength) {
-    return TableCache.fits(row, valueLength);
   }
 
   @Override
@@ -180,36 +115,15 @@ final class RowTable implements Rows {
     if (cache.find(row) == EntryMap.NONE && !family.mayHave(row)) {
       return;
     }
-    if (fits(0)) {
-      int at = cache.reserve(row, 0);
-      boolean unstored = (cache.entries().flags(at) & UNSTORED) != 0;
-      cache.entries().setValueLength(at, 0);
-      cache.setFlags(at, ABSENT | (unstored ? UNSTORED : DIRTY));
-    } else {
-      family.delete(row.bytes(), 0, row.length());
-    }
+    cache.delete(row);
     prefixes.written(WriteBuffer.Kind.DELETION, row, NOTHING, 0, 0);
   }
 
   private void beginWrite(RowKey key, byte[] bytes, int offset, int length) {
     check(key.keyGroup());
     Objects.checkFromIndexSize(offset, length, bytes.length);
-    cache.limitChanges();
+
     row.set(key);
-  }
-
-  /**
-   * Returns the flags of the current row's cache entry. If the entry says nothing and the Bloom
-   * filter rules the row out, returns the flags of an absent row.
-   */
-  private int knownFlags(int at) {
-    int flags = cache.entries().flags(at);
-    return flags == UNKNOWN && !family.mayHave(row) ? ABSENT | UNSTORED : flags;
-  }
-
-  /** Writes the current row directly to the column family. */
-  private void writeThrough(WriteBuffer.Kind kind, byte[] bytes, int offset, int length) {
-    family.write(kind, row, bytes, offset, length);
   }
 
   @Override
@@ -240,7 +154,7 @@ final class RowTable implements Rows {
     check(key.keyGroup());
     int at = cache.find(row.set(key));
     if (at != EntryMap.NONE) {
-      return (cache.entries().flags(at) & ABSENT) == 0;
+      return (cache.entries().flags(at) & RowCache.ABSENT) == 0;
     }
     family.filterKeys();
     return family.mayHave(row);

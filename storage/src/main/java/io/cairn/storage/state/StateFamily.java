@@ -1,11 +1,11 @@
 package io.cairn.storage.state;
 
 import io.cairn.api.KeyGroupRange;
-import io.cairn.storage.state.rows.Appends;
+import io.cairn.api.bare.ByteRange;
 import io.cairn.storage.state.rows.CurrentKey;
-import io.cairn.storage.state.rows.RecentRows;
+import io.cairn.storage.state.rows.EncodedKey;
+import io.cairn.storage.state.rows.EntryMap;
 import io.cairn.storage.state.rows.RowCache;
-import io.cairn.storage.state.rows.RowHash;
 import io.cairn.storage.state.rows.WriteBuffer;
 import io.cairn.storage.state.rows.WrittenSpans;
 import java.nio.ByteBuffer;
@@ -31,30 +31,25 @@ import org.rocksdb.WriteOptions;
  * may use this class.
  *
  * <p>A keyed operator reads and writes a row for every record, and a call into RocksDB costs more
- * than all the operator's other work. Reads therefore go through two caches, the {@link RowCache}
- * and {@link RecentRows}. Both are updated on every write. Writes are batched in the {@link
- * WriteBuffer}, which is flushed before each snapshot or scan. The buffer holds at most a few
- * thousand writes, so that flushing it does not delay a checkpoint barrier for long.
+ * than all the operator's other work. Reads and writes therefore go through a {@link RowCache}. The
+ * writes that leave it are batched in the {@link WriteBuffer}. Both are flushed before each
+ * snapshot or scan.
  */
 final class StateFamily {
 
-  private static final byte[] NOTHING = new byte[0];
+  /** Writing this many rows delays a checkpoint barrier by a few milliseconds. */
+  private static final int MAX_DIRTY_ROWS = 4 << 10;
 
   private final RocksDB db;
   private final ColumnFamilyHandle handle;
   private final WriteOptions writeOptions;
   private final WritePressure pressure;
   private final WriteBuffer pending;
-  private final RowCache known;
-  private final RecentRows recent;
+  private final RowCache cache;
+  private final EncodedKey encoded = new EncodedKey();
+  private final ByteRange found = new ByteRange();
   private final AtomicLong cacheBudget;
   private @Nullable WrittenSpans spans;
-
-  /**
-   * The buffered appends to rows. A row's current value is its value from the caches, the write
-   * buffer or RocksDB, followed by its appends from here.
-   */
-  private final Appends appends = new Appends();
 
   /**
    * Creates an instance. The first four arguments belong to the {@link StateDatabase}, which also
@@ -74,15 +69,14 @@ final class StateFamily {
     this.handle = handle;
     this.writeOptions = writeOptions;
     this.pending = new WriteBuffer(handle.getID());
-    this.known = new RowCache(cacheBudget);
-    this.recent = new RecentRows(cacheBudget);
+    this.cache = new RowCache(this::writeUncached, cacheBudget, MAX_DIRTY_ROWS);
     this.cacheBudget = cacheBudget;
   }
 
   /**
    * Returns the index that tells which rows have been written in each span. Only a state that
    * groups its rows by <i>span</i>, which is a numbered period of time, uses this index. The index
-   * is emptied together with the caches.
+   * is emptied together with the cache.
    *
    * @param newestStored the latest span that already has a row
    */
@@ -98,81 +92,52 @@ final class StateFamily {
     void visit(byte[] key, byte[] value) throws RocksDBException;
   }
 
-  /** Returns the value of a row, or null if there is none. The caller must not change the array. */
+  /** Returns the value of a row, or null if there is none. */
   byte @Nullable [] get(byte[] key) {
-    return appends.appendedTo(key, written(key));
-  }
-
-  private byte @Nullable [] written(byte[] key) {
-    int hash = RowHash.of(key);
-    byte[] cached = known.get(key, hash);
-    if (cached != null) {
-      return cached;
+    int at = cache.findWhole(encoded.set(key));
+    if (at != EntryMap.NONE) {
+      ByteRange value = cache.value(at, found);
+      return value == null ? null : value.toByteArray();
     }
-    RecentRows.Known recentRow = recent.get(key, hash);
-    if (recentRow != null) {
-      return recentRow.value();
-    }
-    switch (pending.kindOf(key, hash)) {
-      case VALUE -> {
-        return pending.valueOf(key, hash);
-      }
-      case DELETION -> {
-        return null;
-      }
-      case MERGE -> writeBatch();
-      case NONE -> {}
-    }
-    try {
-      byte[] stored = db.get(handle, key);
-      if (stored != null && RowCache.fits(key, stored)) {
-        var unused = known.put(key, hash, stored);
-      } else {
-        recent.put(key, hash, stored);
-      }
-      return stored;
-    } catch (RocksDBException e) {
-      throw failed("read", e);
-    }
+    byte[] stored = getUncached(key, key.length);
+    cache.remember(encoded, stored);
+    return stored;
   }
 
   void put(byte[] key, byte[] value) {
-    int hash = RowHash.of(key);
-    if (RowCache.fits(key, value)) {
-      recent.remove(key, hash);
-    } else {
-      recent.put(key, hash, value);
-    }
-    if (known.put(key, hash, value)) {
-      write(WriteBuffer.Kind.VALUE, key, hash, value);
-    }
+    cache.put(encoded.set(key), value, 0, value.length);
   }
 
   /** Writes a row without caching it. Use this for rows that are never read with {@link #get}. */
   void putUncached(byte[] key, byte[] value) {
-    int hash = RowHash.of(key);
-    forget(key, hash);
-    write(WriteBuffer.Kind.VALUE, key, hash, value);
+    cache.putUncached(encoded.set(key), value, 0, value.length);
   }
 
-  /**
-   * Writes a row of a state that has caches of its own, and reads only with {@link #getUncached}
-   * and scans. The row's key and its value are parts of one array.
-   */
+  /** Writes a row that leaves a cache. The row's key and its value are parts of one array. */
   void writeUncached(
       WriteBuffer.Kind kind, byte[] bytes, int key, int keyLength, int value, int valueLength) {
-    if (!pending.hasRoomUnindexed(keyLength, valueLength)) {
+    if (!pending.hasRoom(keyLength, valueLength)) {
       writeBatch();
     }
-    if (WriteBuffer.fits(keyLength, valueLength)) {
-      pending.addUnindexed(kind, bytes, key, keyLength, value, valueLength);
-    } else {
-      byte[] row = Arrays.copyOfRange(bytes, key, key + keyLength);
-      write(kind, row, 0, Arrays.copyOfRange(bytes, value, value + valueLength));
+    if (pending.hasRoom(keyLength, valueLength)) {
+      pending.add(kind, bytes, key, keyLength, value, valueLength);
+      return;
+    }
+    try {
+      pressure.writing(1, keyLength + valueLength);
+      switch (kind) {
+        case VALUE ->
+            db.put(handle, writeOptions, bytes, key, keyLength, bytes, value, valueLength);
+        case MERGE ->
+            db.merge(handle, writeOptions, bytes, key, keyLength, bytes, value, valueLength);
+        case DELETION -> db.delete(handle, writeOptions, bytes, key, keyLength);
+      }
+    } catch (RocksDBException e) {
+      throw failed("write", e);
     }
   }
 
-  /** Reads the row whose key is the first {@code length} bytes of an array, without the caches. */
+  /** Reads the row whose key is the first {@code length} bytes of an array, without the cache. */
   byte @Nullable [] getUncached(byte[] key, int length) {
     writeBatch();
     try {
@@ -182,44 +147,29 @@ final class StateFamily {
     }
   }
 
-  /** Appends to a row without reading it. Such a row must never be written with {@link #put}. */
+  /** Appends to a row without reading it. */
   void append(byte[] key, byte[] value) {
-    if (!appends.add(key, value)) {
-      appends.drain(this::merge);
-    }
-  }
-
-  private void merge(byte[] key, byte[] value) {
-    int hash = RowHash.of(key);
-    forget(key, hash);
-    write(WriteBuffer.Kind.MERGE, key, hash, value);
-  }
-
-  private void forget(byte[] key, int hash) {
-    known.remove(key, hash);
-    recent.remove(key, hash);
+    cache.append(encoded.set(key), value, 0, value.length);
   }
 
   void delete(byte[] key) {
-    appends.remove(key);
-    int hash = RowHash.of(key);
-    RecentRows.Known recentRow = recent.get(key, hash);
-    if (recentRow != null && recentRow.value() == null) {
-      return; // The row does not exist, so it needs no tombstone.
-    }
-    forget(key, hash);
-    write(WriteBuffer.Kind.DELETION, key, hash, NOTHING);
+    cache.delete(encoded.set(key));
+  }
+
+  /** Deletes a row that is never read with {@link #get}. */
+  void deleteUncached(byte[] key) {
+    cache.deleteUncached(encoded.set(key));
   }
 
   /**
    * Deletes the rows from {@code from} inclusive to {@code until} exclusive, with one tombstone.
    */
   void deleteRange(byte[] from, byte[] until) {
-    close(); // Empty the caches, which would otherwise still return the deleted rows.
     deleteUnread(from, until);
+    close(); // Empty the cache, which would otherwise still return the deleted rows.
   }
 
-  /** Deletes a range of rows without emptying the caches. The rows must never be read again. */
+  /** Deletes a range of rows without emptying the cache. The rows must never be read again. */
   void deleteUnread(byte[] from, byte[] until) {
     flush();
     try {
@@ -245,9 +195,9 @@ final class StateFamily {
   }
 
   /**
-   * Reads a row directly from RocksDB, bypassing this class's caches and buffers. The row is
-   * expected to be read only once, so it is not added to RocksDB's block cache. Any thread may call
-   * this method.
+   * Reads a row directly from RocksDB, bypassing this class's cache and buffer. The row is expected
+   * to be read only once, so it is not added to RocksDB's block cache. Any thread may call this
+   * method.
    */
   byte @Nullable [] stored(byte[] key) {
     try (ReadOptions once = new ReadOptions().setFillCache(false)) {
@@ -259,7 +209,7 @@ final class StateFamily {
 
   /** Passes all buffered writes to RocksDB. */
   void flush() {
-    appends.drain(this::merge);
+    cache.flush();
     writeBatch();
   }
 
@@ -278,35 +228,13 @@ final class StateFamily {
   }
 
   /**
-   * Empties the caches and returns their memory to the budget. Buffered writes are not flushed,
+   * Empties the cache and returns its memory to the budget. Buffered writes are not flushed,
    * because the database is not used after the store has closed. Only snapshots are durable.
    */
   void close() {
-    known.close();
-    recent.close();
+    cache.close();
     if (spans != null) {
       spans.giveUp(Long.MAX_VALUE);
-    }
-  }
-
-  private void write(WriteBuffer.Kind kind, byte[] key, int hash, byte[] value) {
-    if (!pending.hasRoom(key.length, value.length)) {
-      writeBatch();
-    }
-    if (WriteBuffer.fits(key.length, value.length)) {
-      pending.add(kind, key, hash, value);
-      return;
-    }
-    try {
-      pressure.writing(1, key.length + value.length);
-      switch (kind) {
-        case VALUE -> db.put(handle, writeOptions, key, value);
-        case MERGE -> db.merge(handle, writeOptions, key, value);
-        case DELETION -> db.delete(handle, writeOptions, key);
-        case NONE -> throw new IllegalArgumentException("no write");
-      }
-    } catch (RocksDBException e) {
-      throw failed("write", e);
     }
   }
 
@@ -401,18 +329,16 @@ final class StateFamily {
    */
   SortedMap<byte[], byte[]> firstRows(byte[] from, byte[] until, int most) {
     SortedMap<byte[], byte[]> first = new TreeMap<>(Arrays::compareUnsigned);
-    flush();
-    try (Slice bound = new Slice(until);
-        ReadOptions options = new ReadOptions().setIterateUpperBound(bound);
-        RocksIterator rows = db.newIterator(handle, options)) {
-      for (rows.seek(from); rows.isValid() && first.size() < most; rows.next()) {
-        first.put(rows.key(), rows.value());
-      }
-      rows.status();
-      return first;
-    } catch (RocksDBException e) {
-      throw failed("scan", e);
-    }
+    scan(
+        from,
+        until,
+        true,
+        rows -> {
+          for (; rows.isValid() && first.size() < most; rows.next()) {
+            first.put(rows.key(), rows.value());
+          }
+        });
+    return first;
   }
 
   /**

@@ -5,6 +5,7 @@ import io.cairn.storage.state.rows.CurrentKey;
 import io.cairn.storage.state.rows.EncodedKey;
 import io.cairn.storage.state.rows.KeyFilter;
 import io.cairn.storage.state.rows.PackedRows;
+import io.cairn.storage.state.rows.RowCache;
 import io.cairn.storage.state.rows.RowHash;
 import io.cairn.storage.state.rows.WriteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * filter, one key group after the other. The filter only answers for the key groups that have been
  * scanned. The filter is rebuilt when most of its keys have been deleted.
  */
-final class TableFamily {
+final class TableFamily implements RowCache.Store {
 
   /** The number of rows that are scanned into the filter for each read that has found nothing. */
   private static final int ROWS_PER_MISS = 8;
@@ -75,7 +76,8 @@ final class TableFamily {
   }
 
   /** Returns false if a row, or a prefix, is definitely not stored. */
-  boolean mayHave(EncodedKey key) {
+  @Override
+  public boolean mayHave(EncodedKey key) {
     return key.keyGroup() >= scannedGroup || filter.mayContain(key.hash());
   }
 
@@ -167,37 +169,21 @@ final class TableFamily {
             from, until, kind != PackedRows.Scan.KEYS, at -> rows.addFrom(at, most, kind));
   }
 
-  /** Sets a row's value or appends to it. The key and the value are in the same array. */
-  void write(
+  @Override
+  public void write(
       WriteBuffer.Kind kind, byte[] data, int key, int keyLength, int value, int valueLength) {
-    if (filtersKeys) {
+    if (kind == WriteBuffer.Kind.DELETION) {
+      if (family == null) {
+        return;
+      }
+      deletions++;
+    } else if (filtersKeys) {
       filter.add(RowHash.of(data, key, keyLength));
     }
-    created().writeUncached(kind, data, key, keyLength, value, valueLength);
-  }
-
-  /** Sets a row's value or appends to it. */
-  void write(WriteBuffer.Kind kind, EncodedKey key, byte[] bytes, int offset, int length) {
-    if (filtersKeys) {
-      filter.add(key.hash());
-    }
-    created()
-        .writeUncached(
-            kind, key.followedBy(bytes, offset, length), 0, key.length(), key.length(), length);
-  }
-
-  private StateFamily created() {
     if (family == null) {
       family = creator.get();
     }
-    return family;
-  }
-
-  void delete(byte[] data, int key, int keyLength) {
-    if (family != null) {
-      deletions++;
-      family.writeUncached(WriteBuffer.Kind.DELETION, data, key, keyLength, 0, 0);
-    }
+    family.writeUncached(kind, data, key, keyLength, value, valueLength);
   }
 
   /** Returns the filter's memory to the budget. */

@@ -228,7 +228,7 @@ public final class TimedRows {
   }
 
   private void removed(byte[] row, int group) {
-    family.delete(row);
+    family.deleteUncached(row);
     heads[group].removedCount++;
     updateEarliest(group);
   }

@@ -1,6 +1,5 @@
 package io.cairn.storage.state;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,16 +8,12 @@ import io.cairn.api.ListState;
 import io.cairn.api.MapState;
 import io.cairn.api.Serializers;
 import io.cairn.api.ValueState;
-import io.cairn.storage.state.rows.RowCache;
-import io.cairn.storage.state.rows.RowHash;
 import io.cairn.storage.state.rows.WriteBuffer;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -98,7 +93,7 @@ final class StateFamilyTest {
           // Most rows are small, some fit no place of the cache, a few no buffer.
           int size =
               step % 500 == 0
-                  ? 70_000
+                  ? (step % 1_000 == 0 ? 300_000 : 70_000)
                   : random.nextInt(random.nextInt(step % 3 == 0 ? 3_000 : 300) + 1);
           String text = "x".repeat(size) + step;
           value.put(text);
@@ -159,17 +154,12 @@ final class StateFamilyTest {
   @Test
   void theBatchIsWhatRocksDbReads() throws Exception {
     WriteBuffer buffer = new WriteBuffer(300);
-    byte[] row = new byte[200];
-    byte[] value = new byte[20_000];
-    new Random(1).nextBytes(value);
-    int hash = RowHash.of(row);
-    assertTrue(buffer.hasRoom(row.length, value.length));
-    buffer.add(WriteBuffer.Kind.VALUE, row, hash, new byte[1]);
-    buffer.add(WriteBuffer.Kind.VALUE, row, hash, value);
-    assertEquals(WriteBuffer.Kind.VALUE, buffer.kindOf(row, hash));
-    assertArrayEquals(value, buffer.valueOf(row, hash));
-    buffer.add(WriteBuffer.Kind.DELETION, row, hash, new byte[0]);
-    assertEquals(WriteBuffer.Kind.DELETION, buffer.kindOf(row, hash));
+    byte[] row = new byte[20_200];
+    new Random(1).nextBytes(row);
+    assertTrue(buffer.hasRoom(200, 20_000));
+    buffer.add(WriteBuffer.Kind.VALUE, row, 0, 200, 200, 1);
+    buffer.add(WriteBuffer.Kind.VALUE, row, 0, 200, 200, 20_000);
+    buffer.add(WriteBuffer.Kind.DELETION, row, 0, 200, 0, 0);
     try (StateResources resources = StateResources.ofDefaultSizes();
         org.rocksdb.WriteBatch read = new org.rocksdb.WriteBatch(buffer.batch())) {
       assertEquals(3, read.count());
@@ -177,33 +167,6 @@ final class StateFamilyTest {
       assertTrue(read.hasDelete());
       assertNotNull(resources);
     }
-  }
-
-  @Test
-  void aCacheKeepsToTheBudgetAndGivesItBack() {
-    AtomicLong budget = new AtomicLong(100_000);
-    RowCache cache = new RowCache(budget);
-    RowCache other = new RowCache(budget);
-    int known = 0;
-    for (int i = 0; i < 10_000; i++) {
-      byte[] row = ("row-" + i).getBytes(java.nio.charset.StandardCharsets.UTF_8);
-      var unused = cache.put(row, RowHash.of(row), row);
-      other.put(row, RowHash.of(row), new byte[100]);
-      assertTrue(budget.get() >= 0);
-    }
-    for (int i = 0; i < 10_000; i++) {
-      byte[] row = ("row-" + i).getBytes(java.nio.charset.StandardCharsets.UTF_8);
-      byte[] found = cache.get(row, RowHash.of(row));
-      if (found != null) {
-        known++;
-        assertArrayEquals(row, found);
-      }
-    }
-    assertTrue(known > 500, known + " rows");
-    for (RowCache each : List.of(cache, other)) {
-      each.close();
-    }
-    assertEquals(100_000, budget.get());
   }
 
   private static KeyedStateStore open(StateResources resources, Path place) throws Exception {

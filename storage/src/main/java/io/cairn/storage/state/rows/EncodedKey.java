@@ -38,6 +38,13 @@ public final class EncodedKey {
     return hashed();
   }
 
+  /** Sets this buffer to a key that is already in its stored form. */
+  public EncodedKey set(byte[] key) {
+    resize(key.length);
+    System.arraycopy(key, 0, bytes, 0, length);
+    return hashed();
+  }
+
   /** Sets this buffer to the smallest key that is greater than an encoded key. */
   EncodedKey setAfter(byte[] key, int offset, int keyLength) {
     resize(keyLength + 1);

@@ -10,8 +10,9 @@ import java.util.Arrays;
  * work for the garbage collector. Entries are added at the end of the array, and are only removed
  * all at once. An entry is identified by its position in the array.
  *
- * <p>An entry consists of five ints, the key, and room for the value. The value directly follows
- * the key. The <i>flags</i> and the <i>mark</i> of an entry are ints for the caller's use.
+ * <p>An entry consists of five numbers of 16 bits, the key, and room for the value. The value
+ * directly follows the key. The <i>flags</i> and the <i>mark</i> of an entry are for the caller's
+ * use. No number exceeds {@link EncodedKey#MAX_ENTRY_BYTES}.
  */
 public final class EntryMap {
 
@@ -19,24 +20,23 @@ public final class EntryMap {
   public static final int NONE = -1;
 
   private static final int FLAGS = 0;
-  private static final int KEY_LENGTH = 4;
-  private static final int VALUE_LENGTH = 8;
-  private static final int VALUE_ROOM = 12;
-  private static final int MARK = 16;
-  private static final int HEADER_BYTES = 20;
+  private static final int KEY_LENGTH = 2;
+  private static final int VALUE_LENGTH = 4;
+  private static final int VALUE_ROOM = 6;
+  private static final int MARK = 8;
+  private static final int HEADER_BYTES = 10;
 
-  /** The index has one slot for this many bytes of the array. Few entries are smaller. */
-  private static final int BYTES_PER_SLOT = 64;
+  private static final int FIRST_SLOTS = 16;
 
   private static final int FIRST_BYTES = 1 << 10;
 
-  private static final VarHandle INTS =
-      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.nativeOrder());
+  private static final VarHandle CHARS =
+      MethodHandles.byteArrayViewVarHandle(char[].class, ByteOrder.nativeOrder());
 
   private byte[] data = new byte[FIRST_BYTES];
 
   /** Each slot holds a key's hash in its high half and the position plus one in its low half. */
-  private long[] index = new long[FIRST_BYTES / BYTES_PER_SLOT];
+  private long[] index = new long[FIRST_SLOTS];
 
   private int end;
   private int count;
@@ -51,7 +51,7 @@ public final class EntryMap {
     return count;
   }
 
-  /** Returns the memory that the map uses. {@link #grow} doubles it. */
+  /** Returns the memory that the map uses. */
   public long memoryBytes() {
     return data.length + (long) Long.BYTES * index.length;
   }
@@ -62,8 +62,7 @@ public final class EntryMap {
   }
 
   public boolean hasRoom(EncodedKey key, int valueRoom) {
-    return count < index.length / 4 * 3
-        && data.length - end >= HEADER_BYTES + key.length() + valueRoom;
+    return !isIndexFull() && data.length - end >= HEADER_BYTES + key.length() + valueRoom;
   }
 
   /**
@@ -73,11 +72,11 @@ public final class EntryMap {
   public int add(EncodedKey key, int valueRoom) {
     int at = end;
     end += HEADER_BYTES + key.length() + valueRoom;
-    INTS.set(data, at + FLAGS, 0);
-    INTS.set(data, at + KEY_LENGTH, key.length());
-    INTS.set(data, at + VALUE_LENGTH, 0);
-    INTS.set(data, at + VALUE_ROOM, valueRoom);
-    INTS.set(data, at + MARK, 0);
+    CHARS.set(data, at + FLAGS, (char) 0);
+    CHARS.set(data, at + KEY_LENGTH, (char) key.length());
+    CHARS.set(data, at + VALUE_LENGTH, (char) 0);
+    CHARS.set(data, at + VALUE_ROOM, (char) valueRoom);
+    CHARS.set(data, at + MARK, (char) 0);
     System.arraycopy(key.bytes(), 0, data, at + HEADER_BYTES, key.length());
     int slot = slotOf(key);
     count += index[slot] == 0 ? 1 : 0;
@@ -85,9 +84,21 @@ public final class EntryMap {
     return at;
   }
 
-  /** Doubles the size of the map. The entries keep their positions. */
-  public void grow() {
-    data = Arrays.copyOf(data, 2 * data.length);
+  private boolean isIndexFull() {
+    return count >= index.length / 4 * 3;
+  }
+
+  /** Returns the memory that {@link #grow} would add. */
+  long growthBytes() {
+    return isIndexFull() ? (long) Long.BYTES * index.length : data.length;
+  }
+
+  /** Doubles the index if it is full, and otherwise the array. The entries keep their positions. */
+  void grow() {
+    if (!isIndexFull()) {
+      data = Arrays.copyOf(data, 2 * data.length);
+      return;
+    }
     long[] before = index;
     index = new long[2 * before.length];
     for (long entry : before) {
@@ -108,19 +119,19 @@ public final class EntryMap {
   }
 
   public int flags(int at) {
-    return (int) INTS.get(data, at + FLAGS);
+    return (char) CHARS.get(data, at + FLAGS);
   }
 
   public void setFlags(int at, int flags) {
-    INTS.set(data, at + FLAGS, flags);
+    CHARS.set(data, at + FLAGS, (char) flags);
   }
 
   public int mark(int at) {
-    return (int) INTS.get(data, at + MARK);
+    return (char) CHARS.get(data, at + MARK);
   }
 
   public void setMark(int at, int mark) {
-    INTS.set(data, at + MARK, mark);
+    CHARS.set(data, at + MARK, (char) mark);
   }
 
   public int keyOffset(int at) {
@@ -128,7 +139,7 @@ public final class EntryMap {
   }
 
   public int keyLength(int at) {
-    return (int) INTS.get(data, at + KEY_LENGTH);
+    return (char) CHARS.get(data, at + KEY_LENGTH);
   }
 
   public int valueOffset(int at) {
@@ -136,15 +147,20 @@ public final class EntryMap {
   }
 
   public int valueLength(int at) {
-    return (int) INTS.get(data, at + VALUE_LENGTH);
+    return (char) CHARS.get(data, at + VALUE_LENGTH);
   }
 
   public void setValueLength(int at, int length) {
-    INTS.set(data, at + VALUE_LENGTH, length);
+    CHARS.set(data, at + VALUE_LENGTH, (char) length);
   }
 
   public int valueRoom(int at) {
-    return (int) INTS.get(data, at + VALUE_ROOM);
+    return (char) CHARS.get(data, at + VALUE_ROOM);
+  }
+
+  boolean hasValue(int at, byte[] bytes, int offset, int length) {
+    int from = valueOffset(at);
+    return Arrays.equals(data, from, from + valueLength(at), bytes, offset, offset + length);
   }
 
   /** Keeps the first {@code kept} bytes of a value, and replaces the rest. */

@@ -1,257 +1,415 @@
 package io.cairn.storage.state.rows;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import io.cairn.api.bare.ByteRange;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the small rows of one keyed state that were recently read or written. A <i>row</i> is a
- * key-value pair in RocksDB. Each cached row occupies one slot, and the hash of the row's key
- * selects a bucket of {@value #WAYS} slots. When a bucket is full, new rows replace the rows in it
- * round-robin. All slots are in one byte array, so a million rows do not create a million objects.
+ * The write-back cache of one keyed state, for both Cairn's own API and Flink jobs. A row is one of
+ * the state's key-value pairs. A row that changes many times between two flushes is written to
+ * RocksDB once. A row that is created and deleted between two flushes is never written, and leaves
+ * no tombstone.
  *
- * <p>A second array holds a one-byte tag for each slot. The tag is taken from the hash of the row
- * in that slot. A lookup reads the 16 tags of a bucket as two longs and searches them for the
- * wanted tag. It then usually has to read only one slot.
+ * <p>The cache has two generations. Entries are created and changed in the young one. An entry of
+ * the old generation moves to the young one when it is used. When the young generation is full, its
+ * changes are flushed and it becomes the old generation. The entries of the previous old generation
+ * are evicted.
  *
- * <p>The buckets are large because an overflowing bucket causes cache misses, and one miss takes as
- * long as fifty hits. With 16 slots per bucket, almost no bucket of a half-full cache overflows.
- * With four slots, one row in seven would be in an overflowing bucket.
+ * <p>The generations grow only if the state's rows are used again after they have left the young
+ * generation. So a state that is only written takes nothing from the memory budget that all caches
+ * of the process share.
  *
- * <p>Every cached value is also in RocksDB or in the {@link WriteBuffer}, so rows can be evicted at
- * any time. The caches of all states in the process share one memory budget, and a cache grows as
- * long as that budget allows. Only the task thread that owns the state store may use this class.
+ * <p>A position that a method returns refers to {@link #entries}. It is valid until the next call
+ * of {@link #find} or {@link #reserve}. Only the task thread that owns the state store may use this
+ * class.
  */
 public final class RowCache {
 
-  private static final int WAYS = 2 * Long.BYTES;
-  private static final int HEADER_BYTES = 2;
-  private static final int FIRST_SLOT_BYTES = 32;
+  /** The flags of an entry that says nothing about its row. */
+  public static final int UNKNOWN = 0;
 
   /**
-   * The maximum size of a slot. A slot stores the length of the row's key in one byte and the
-   * length of its value in another. Larger rows are not worth caching here anyway.
+   * The entry holds the row's whole value. If the value in RocksDB equals the first n bytes of this
+   * value, the entry's field <i>mark</i> can be n, and a flush appends only the rest. With a mark
+   * of 0, a flush writes the whole value.
    */
-  private static final int MAX_SLOT_BYTES = 256;
+  public static final int VALUE = 1;
 
-  private static final int FIRST_SLOTS = 256;
+  /** The row does not exist. */
+  public static final int ABSENT = 2;
 
-  /** The maximum number of slots, chosen so that they all fit into one Java array. */
-  private static final int MAX_SLOTS = 1 << 22;
+  /**
+   * The entry holds bytes to append to the value in RocksDB. Such an entry is always {@link
+   * #DIRTY}.
+   */
+  private static final int APPENDED = 4;
 
-  private static final VarHandle LONGS =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-  private static final long EACH_LOW_BIT = 0x0101010101010101L;
-  private static final long EACH_HIGH_BIT = 0x8080808080808080L;
+  /** The entry holds a change that RocksDB does not have yet. */
+  private static final int DIRTY = 8;
 
-  /** The tag of an empty slot. */
-  private static final byte FREE = 0;
+  /** RocksDB is known to have no row with this key. */
+  private static final int UNSTORED = 16;
 
+  /** A generation may have this size without asking the budget. Any entry fits into it. */
+  private static final int FREE_BYTES = 5 * EncodedKey.MAX_ENTRY_BYTES;
+
+  /** The largest generation has room for a million small rows. */
+  private static final int MAX_GENERATION_BYTES = 48 << 20;
+
+  /**
+   * A full young generation grows if there was at least one late reuse for this many entries. A
+   * late reuse is an access to a row that has left the young generation.
+   */
+  private static final int ENTRIES_PER_REUSE = 32;
+
+  /** One step of growth takes at most the remaining memory budget divided by this number. */
+  private static final int BUDGET_DIVISOR = 2;
+
+  private static final byte[] NOTHING = {};
+
+  private static final int MAX_DIRTY_BYTES = 4 << 20;
+  private static final int FIRST_DIRTY_ROWS = 16;
+
+  private final Store store;
   private final AtomicLong budget;
-  private int slotBytes = FIRST_SLOT_BYTES;
-  private int slots;
-  private int used;
-  private int turn;
-  private byte[] data = new byte[0];
-  private byte[] tags = new byte[0];
+  private final int maxDirtyRows;
+  private EntryMap young = new EntryMap();
+  private EntryMap old = new EntryMap();
+
+  private long takenBytes;
+  private int lateReuses;
+
+  /** The entries that have become dirty since the last flush. Some may be clean again. */
+  private int[] dirty = new int[FIRST_DIRTY_ROWS];
+
+  private RowOrder order = new RowOrder(FIRST_DIRTY_ROWS);
+  private int dirtyRows;
+  private int dirtyBytes;
+  private long flushes;
+
+  /** Takes the writes that leave the cache. */
+  public interface Store {
+    /** Writes a row whose key and value are parts of one array. */
+    void write(
+        WriteBuffer.Kind kind, byte[] data, int key, int keyLength, int value, int valueLength);
+
+    /** Returns false if a row is definitely not stored. */
+    default boolean mayHave(EncodedKey key) {
+      return true;
+    }
+  }
 
   /**
    * Creates an empty cache.
    *
    * @param budget the number of bytes that all caches of this process together may still allocate
+   * @param maxDirtyRows the number of changed rows at which the cache is flushed. It is also
+   *     flushed at each checkpoint barrier, and RocksDB needs about a microsecond for each row.
    */
-  public RowCache(AtomicLong budget) {
+  public RowCache(Store store, AtomicLong budget, int maxDirtyRows) {
+    this.maxDirtyRows = maxDirtyRows;
+    this.store = store;
     this.budget = budget;
   }
 
-  /** Returns whether a row is small enough for this cache. */
-  public static boolean fits(byte[] row, byte[] value) {
-    return HEADER_BYTES + row.length + value.length <= MAX_SLOT_BYTES;
-  }
-
-  /** Returns the value of a row, or null if the row is not cached. */
-  public byte @Nullable [] get(byte[] row, int hash) {
-    int slot = find(row, hash);
-    if (slot < 0) {
-      return null;
-    }
-    int at = slot * slotBytes;
-    int from = at + HEADER_BYTES + row.length;
-    return Arrays.copyOfRange(data, from, from + (data[at + 1] & 0xff));
+  /** Returns whether a row with a value of this length can be cached. */
+  public static boolean fits(EncodedKey key, int valueLength) {
+    return valueLength <= EncodedKey.MAX_ENTRY_BYTES - key.length();
   }
 
   /**
-   * Caches the current value of a row.
-   *
-   * @return false if the row was already cached with the same value
+   * Returns the position of the entry that says what a row's value is, or that the row is absent.
+   * After {@link EntryMap#NONE}, the store has all changes of the row.
    */
-  public boolean put(byte[] row, int hash, byte[] value) {
-    int bytes = HEADER_BYTES + row.length + value.length;
-    if (!fits(row, value)) {
-      remove(row, hash);
-      return true;
+  public int findWhole(EncodedKey row) {
+    int at = find(row);
+    if (at != EntryMap.NONE && (young.flags(at) & APPENDED) != 0) {
+      flush(at);
+      return EntryMap.NONE;
     }
-    int slot = find(row, hash);
-    if (slot >= 0 && bytes <= slotBytes) {
-      if (hasValue(slot, row.length, value)) {
-        return false;
-      }
-      write(slot, row, value);
-      return true;
-    }
-    if (bytes > slotBytes) {
-      widen(bytes);
-    } else if (used >= slots / 8 * 5) { // Buckets begin to overflow in a cache this full.
-      grow();
-    }
-    if (slots > 0) {
-      slot = claimSlot(hash);
-      write(slot, row, value);
-      tags[slot] = tag(hash);
-    }
-    return true;
+    return at;
   }
 
-  private boolean hasValue(int slot, int rowLength, byte[] value) {
-    int from = slot * slotBytes + HEADER_BYTES + rowLength;
-    return (data[slot * slotBytes + 1] & 0xff) == value.length
-        && Arrays.equals(data, from, from + value.length, value, 0, value.length);
+  /** Points a view to the value of an entry and returns it, or returns null for an absent row. */
+  public @Nullable ByteRange value(int at, ByteRange view) {
+    return (young.flags(at) & ABSENT) != 0
+        ? null
+        : view.set(young.data(), young.valueOffset(at), young.valueLength(at));
   }
 
-  /** Removes a row from the cache. */
-  public void remove(byte[] row, int hash) {
-    int slot = find(row, hash);
-    if (slot >= 0) {
-      tags[slot] = FREE;
-      used--;
-    }
-  }
-
-  /** Empties the cache and returns its memory to the budget. */
-  public void close() {
-    budget.addAndGet(data.length + tags.length);
-    data = new byte[0];
-    tags = new byte[0];
-    slots = 0;
-    used = 0;
-  }
-
-  private void write(int slot, byte[] row, byte[] value) {
-    int at = slot * slotBytes;
-    data[at] = (byte) row.length;
-    data[at + 1] = (byte) value.length;
-    System.arraycopy(row, 0, data, at + HEADER_BYTES, row.length);
-    System.arraycopy(value, 0, data, at + HEADER_BYTES + row.length, value.length);
-  }
-
-  /** Returns the slot of a row, or -1 if the row is not cached. */
-  private int find(byte[] row, int hash) {
-    if (slots == 0) {
-      return -1;
-    }
-    int first = bucket(hash);
-    long wanted = (tag(hash) & 0xff) * EACH_LOW_BIT;
-    for (int offset = first; offset < first + WAYS; offset += Long.BYTES) {
-      long marks = zeros((long) LONGS.get(tags, offset) ^ wanted);
-      for (; marks != 0; marks &= marks - 1) {
-        int slot = offset + Long.numberOfTrailingZeros(marks) / Byte.SIZE;
-        if (tags[slot] != FREE && holds(slot, row)) {
-          return slot;
-        }
+  /** Caches what has been read from the store. A null value says that the row does not exist. */
+  public void remember(EncodedKey row, byte @Nullable [] stored) {
+    byte[] value = stored == null ? NOTHING : stored;
+    if (fits(row, value.length)) {
+      int at = reserve(row, value.length);
+      young.setValue(at, 0, value, 0, value.length);
+      young.setMark(at, value.length);
+      setFlags(at, stored == null ? ABSENT | UNSTORED : VALUE);
+      if (stored != null) {
+        missed();
       }
     }
-    return -1;
   }
 
-  private boolean holds(int slot, byte[] row) {
-    int at = slot * slotBytes;
-    int from = at + HEADER_BYTES;
-    return (data[at] & 0xff) == row.length
-        && Arrays.equals(data, from, from + row.length, row, 0, row.length);
-  }
-
-  /** Claims a slot for a new row. If the bucket has no free slot, another row is evicted. */
-  private int claimSlot(int hash) {
-    int first = bucket(hash);
-    for (int slot = first; slot < first + WAYS; slot++) {
-      if (tags[slot] == FREE) {
-        used++;
-        return slot;
-      }
-    }
-    turn = (turn + 1) & (WAYS - 1);
-    return first + turn;
-  }
-
-  /** Returns the first slot of the bucket for this hash. */
-  private int bucket(int hash) {
-    return (hash & (slots / WAYS - 1)) * WAYS;
-  }
-
-  /**
-   * Returns the tag for a hash, which is never {@link #FREE}. It uses the high bits of the hash,
-   * whereas {@link #bucket} uses the low bits.
-   */
-  private static byte tag(int hash) {
-    return (byte) (hash >>> 24 | 1);
-  }
-
-  /**
-   * Finds the zero bytes in a long. For each zero byte, the result has the high bit of that byte
-   * set. A byte that is more significant than a zero byte may be reported as well, even if it is
-   * not zero (H. S. Warren, Hacker's Delight, section 6-1).
-   */
-  private static long zeros(long bytes) {
-    return (bytes - EACH_LOW_BIT) & ~bytes & EACH_HIGH_BIT;
-  }
-
-  /** Empties the cache and switches to slots that are large enough for this many bytes. */
-  private void widen(int bytes) {
-    close();
-    while (slotBytes < bytes) {
-      slotBytes *= 2;
-    }
-    allocate(FIRST_SLOTS);
-  }
-
-  private void grow() {
-    byte[] before = data;
-    byte[] beforeTags = tags;
-    if (!allocate(slots == 0 ? FIRST_SLOTS : 2 * slots)) {
+  /** Sets the value of a row. */
+  public void put(EncodedKey row, byte[] bytes, int offset, int length) {
+    if (!fits(row, length)) {
+      putUncached(row, bytes, offset, length);
       return;
     }
-    for (int slot = 0; slot < beforeTags.length; slot++) {
-      if (beforeTags[slot] != FREE) {
-        int at = slot * slotBytes;
-        int hash = RowHash.of(before, at + HEADER_BYTES, before[at] & 0xff);
-        int to = claimSlot(hash);
-        System.arraycopy(before, at, data, to * slotBytes, slotBytes);
-        tags[to] = tag(hash);
-      }
+    limitChanges();
+    int at = reserve(row, length);
+    if (young.flags(at) != VALUE || !young.hasValue(at, bytes, offset, length)) {
+      young.setValue(at, 0, bytes, offset, length);
+      young.setMark(at, 0);
+      setFlags(at, VALUE | DIRTY | (knownFlags(at, row) & UNSTORED));
     }
   }
 
+  /** Sets the value of a row directly in the store. */
+  public void putUncached(EncodedKey row, byte[] bytes, int offset, int length) {
+    discard(row);
+    writeThrough(WriteBuffer.Kind.VALUE, row, bytes, offset, length);
+  }
+
   /**
-   * Replaces the arrays with empty ones of {@code count} slots. Returns false if the budget or the
-   * size limit does not allow it.
+   * Appends to the value of a row without reading it. RocksDB stores each append as an entry that a
+   * read must visit, so combining them here also makes reads faster.
    */
-  private boolean allocate(int count) {
-    long bytes = (long) count * slotBytes;
-    long more = bytes + count - data.length - tags.length;
-    if (count > MAX_SLOTS || bytes > Integer.MAX_VALUE - 8 || budget.get() < more) {
-      return false;
+  public void append(EncodedKey row, byte[] bytes, int offset, int length) {
+    limitChanges();
+    int at = find(row);
+    int cached = at == EntryMap.NONE ? 0 : young.valueLength(at);
+    if (at != EntryMap.NONE && !(fits(row, length) && fits(row, cached + length))) {
+      flush(at);
+      setFlags(at, UNKNOWN);
+      cached = 0;
     }
-    if (budget.addAndGet(-more) < 0) {
-      budget.addAndGet(more);
-      return false;
+    if (!fits(row, length)) {
+      writeThrough(WriteBuffer.Kind.MERGE, row, bytes, offset, length);
+      return;
     }
-    data = new byte[(int) bytes];
-    tags = new byte[count];
-    slots = count;
-    used = 0;
+    at = reserve(row, cached + length);
+    int flags = knownFlags(at, row);
+    boolean continues = (flags & (VALUE | APPENDED)) != 0;
+    if (!continues) {
+      young.setMark(at, 0);
+      flags = flags == UNKNOWN ? APPENDED : VALUE | (flags & UNSTORED);
+    }
+    young.setValue(at, continues ? young.valueLength(at) : 0, bytes, offset, length);
+    setFlags(at, flags | DIRTY);
+  }
+
+  /** Deletes a row. It gets no tombstone if the store is known to lack it. */
+  public void delete(EncodedKey row) {
+    if (!fits(row, 0)) {
+      deleteUncached(row);
+      return;
+    }
+    limitChanges();
+    int at = reserve(row, 0);
+    young.setValueLength(at, 0);
+    setFlags(at, ABSENT | ((young.flags(at) & UNSTORED) != 0 ? UNSTORED : DIRTY));
+  }
+
+  /** Deletes a row directly in the store. */
+  public void deleteUncached(EncodedKey row) {
+    discard(row);
+    writeThrough(WriteBuffer.Kind.DELETION, row, NOTHING, 0, 0);
+  }
+
+  /** Returns the flags of an entry, or those of an absent row if only the store knows that. */
+  private int knownFlags(int at, EncodedKey row) {
+    int flags = young.flags(at);
+    return flags == UNKNOWN && !store.mayHave(row) ? ABSENT | UNSTORED : flags;
+  }
+
+  private void writeThrough(
+      WriteBuffer.Kind kind, EncodedKey row, byte[] bytes, int offset, int length) {
+    store.write(kind, row.followedBy(bytes, offset, length), 0, row.length(), row.length(), length);
+  }
+
+  /** Returns the young generation. */
+  public EntryMap entries() {
+    return young;
+  }
+
+  /**
+   * Returns the position of a key's entry, or {@link EntryMap#NONE} if the cache knows nothing
+   * about the key.
+   */
+  public int find(EncodedKey key) {
+    if (young.count() == 0 && old.count() == 0) {
+      return EntryMap.NONE;
+    }
+    int at = young.find(key);
+    if (at == EntryMap.NONE) {
+      int before = old.find(key);
+      if (before == EntryMap.NONE) {
+        return EntryMap.NONE;
+      }
+      at = move(key, old, before, 0);
+    }
+    return young.flags(at) == UNKNOWN ? EntryMap.NONE : at;
+  }
+
+  /**
+   * Returns the position of a key's entry, which then has room for a value of the given length. The
+   * entry is created if necessary. This method may flush or evict the entry, so the caller must
+   * read its flags afterwards.
+   */
+  public int reserve(EncodedKey key, int valueLength) {
+    int at = young.find(key);
+    if (at == EntryMap.NONE) {
+      return move(key, old, old.find(key), valueLength);
+    }
+    int room = young.valueRoom(at);
+    return room >= valueLength
+        ? at
+        : move(
+            key, young, at, Math.max(valueLength, Math.min(2 * room, EncodedKey.MAX_ENTRY_BYTES)));
+  }
+
+  /** Adds a young entry, which takes over the content of the entry {@code from} if there is one. */
+  private int move(EncodedKey key, EntryMap source, int from, int valueRoom) {
+    boolean found = from != EntryMap.NONE;
+    lateReuses += found && source == old ? 1 : 0;
+    int room = found ? Math.max(valueRoom, source.valueLength(from)) : valueRoom;
+    while (!young.hasRoom(key, room)) {
+      if (!grow()) {
+        found &= source == young;
+        rotate();
+      }
+    }
+    int at = young.add(key, room);
+    if (found) {
+      young.setValue(at, 0, source.data(), source.valueOffset(from), source.valueLength(from));
+      young.setMark(at, source.mark(from));
+      setFlags(at, source.flags(from));
+      source.setFlags(from, UNKNOWN);
+    }
+    return at;
+  }
+
+  /** Sets the flags of an entry. An entry may only become dirty through this method. */
+  public void setFlags(int at, int flags) {
+    if ((flags & ~young.flags(at) & DIRTY) != 0) {
+      if (dirtyRows == dirty.length) {
+        dirty = Arrays.copyOf(dirty, 2 * dirtyRows);
+        order = new RowOrder(dirty.length);
+      }
+      dirty[dirtyRows++] = at;
+      dirtyBytes += young.keyLength(at) + young.valueRoom(at);
+    }
+    young.setFlags(at, flags);
+  }
+
+  /** Forgets what the cache knows about a key, including a change that is not flushed yet. */
+  private void discard(EncodedKey key) {
+    int at = find(key);
+    if (at != EntryMap.NONE) {
+      young.setFlags(at, UNKNOWN);
+    }
+  }
+
+  /** Records that the state had to read from RocksDB what a larger cache might have held. */
+  public void missed() {
+    lateReuses++;
+  }
+
+  /** Flushes the cache if it holds too many changes. */
+  private void limitChanges() {
+    if (dirtyRows >= maxDirtyRows || dirtyBytes >= MAX_DIRTY_BYTES) {
+      flush();
+    }
+  }
+
+  /** Returns a number that grows with each flush. */
+  public long flushes() {
+    return flushes;
+  }
+
+  /** Passes all changes to the store, approximately in the order of their keys. */
+  public void flush() {
+    if (dirtyRows == 0) {
+      return;
+    }
+    order.clear();
+    for (int i = 0; i < dirtyRows; i++) {
+      order.add(young.keyOffset(dirty[i]), young.keyLength(dirty[i]));
+    }
+    order.sort(young.data());
+    for (int i = 0; i < dirtyRows; i++) {
+      flush(dirty[order.write(i)]);
+    }
+    dirtyRows = 0;
+    dirtyBytes = 0;
+    flushes++;
+  }
+
+  /** Passes the change of one entry to the store, if the entry is dirty. */
+  private void flush(int at) {
+    int flags = young.flags(at);
+    if ((flags & DIRTY) == 0) {
+      return;
+    }
+    int key = young.keyOffset(at);
+    int keyLength = young.keyLength(at);
+    if ((flags & ABSENT) != 0) {
+      store.write(WriteBuffer.Kind.DELETION, young.data(), key, keyLength, 0, 0);
+      young.setFlags(at, ABSENT | UNSTORED);
+      return;
+    }
+    boolean whole = (flags & VALUE) != 0;
+    int stored = whole ? young.mark(at) : 0;
+    int length = young.valueLength(at);
+    store.write(
+        whole && stored == 0 ? WriteBuffer.Kind.VALUE : WriteBuffer.Kind.MERGE,
+        young.data(),
+        key,
+        keyLength,
+        key + keyLength + stored,
+        length - stored);
+    young.setMark(at, length);
+    young.setFlags(at, whole ? VALUE : UNKNOWN);
+  }
+
+  private boolean grow() {
+    long more = young.growthBytes();
+    long size = young.memoryBytes() + more;
+    if (size > FREE_BYTES) {
+      boolean isUseful = lateReuses > young.count() / ENTRIES_PER_REUSE;
+      if (!isUseful || size > MAX_GENERATION_BYTES) {
+        return false;
+      }
+      long left = budget.get();
+      if (more > left / BUDGET_DIVISOR || !budget.compareAndSet(left, left - more)) {
+        return false;
+      }
+      takenBytes += more;
+    }
+    young.grow();
     return true;
+  }
+
+  private void rotate() {
+    flush();
+
+    lateReuses = 0;
+    EntryMap emptied = old;
+    emptied.clear();
+    old = young;
+    young = emptied;
+  }
+
+  /** Returns the memory to the budget. Changes that are not flushed are lost. */
+  public void close() {
+    budget.addAndGet(takenBytes);
+    takenBytes = 0;
+    young = new EntryMap();
+    old = new EntryMap();
+    dirtyRows = 0;
+    dirtyBytes = 0;
   }
 }
