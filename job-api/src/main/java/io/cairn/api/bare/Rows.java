@@ -62,7 +62,10 @@ public interface Rows {
   /** Says that the caller caches what it reads, so that the table need only collect its writes. */
   default void skipReadCache() {}
 
-  /** Says that the caller caches small prefixes as a whole, but not the rows of the others. */
+  /**
+   * Says that the caller caches small prefixes as a whole, but not the rows of the others. Flink
+   * jobs that were submitted with release 0.5.0 call this.
+   */
   default void skipPrefixCache() {}
 
   /** Returns false if a row definitely does not exist. This never reads the disk. */

@@ -31,7 +31,7 @@ final class CachedMapState<K, N, U, V> extends CachedState<K, N, Map<U, V>, Cach
     TypeSerializer<V> values = ((MapSerializer<U, V>) serializer).getValueSerializer();
     this.hasPlainKeys = !isWatched || isPlain(mapKeys);
     this.mayChangeUnseen = isWatched && !values.isImmutableType();
-    this.ofRows = new RowMapState<>(parts, null);
+    this.ofRows = new RowMapState<>(parts);
     this.sizes = new Sizes(this, in -> Tuple2.of(mapKeys.deserialize(in), ofRows.deserialize(in)));
   }
 

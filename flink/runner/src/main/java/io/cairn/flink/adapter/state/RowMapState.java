@@ -31,120 +31,68 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
 
   private final TypeSerializer<U> mapKeys;
   private final TypeSerializer<V> values;
-  private final @Nullable PackedMaps<K, N, Map<U, V>> packed;
-  private final ByteRange found = new ByteRange();
 
-  RowMapState(Parts<K, N, Map<U, V>> parts, @Nullable PackedMaps<K, N, Map<U, V>> packed) {
+  RowMapState(Parts<K, N, Map<U, V>> parts) {
     super(parts);
     this.mapKeys = ((MapSerializer<U, V>) serializer).getKeySerializer();
     this.values = ((MapSerializer<U, V>) serializer).getValueSerializer();
-    this.packed = packed;
-  }
-
-  /** Returns the current map's entry in the cache. The table has the rows unless it is whole. */
-  private @Nullable PackedMap packedMap() {
-    if (packed == null) {
-      return null;
-    }
-    packed.setCurrentNamespace(namespace());
-    return packed.entry();
-  }
-
-  private @Nullable PackedMap loadedMap() {
-    PackedMap map = packedMap();
-    if (map != null) {
-      map.load();
-    }
-    return map;
-  }
-
-  @Override
-  RowState<K, N, Map<U, V>> owner() {
-    return packed == null ? this : packed;
-  }
-
-  private @Nullable ByteRange stored(U mapKey) throws IOException {
-    PackedMap map = packedMap();
-    if (map == null || !map.isWhole()) {
-      return rows.get(rowOf(mapKey));
-    }
-    return map.isEmpty() ? null : map.get(rowOf(mapKey), found);
   }
 
   @Override
   public @Nullable V get(U mapKey) throws IOException {
-    ByteRange stored = stored(mapKey);
+    ByteRange stored = rows.get(rowOf(mapKey));
     return stored == null ? null : deserialize(input(stored));
   }
 
   @Override
   public boolean contains(U mapKey) throws IOException {
-    return stored(mapKey) != null;
+    return rows.get(rowOf(mapKey)) != null;
   }
 
   @Override
   public void put(U mapKey, @Nullable V value) throws IOException {
-    putRow(packedMap(), rowOf(mapKey), value);
+    putRow(rowOf(mapKey), value);
   }
 
-  private void putRow(@Nullable PackedMap map, RowKey row, @Nullable V value) throws IOException {
+  private void putRow(RowKey row, @Nullable V value) throws IOException {
     out.clear();
     serialize(value, out);
-    if (map != null && map.isWhole()) {
-      map.put(row, out.getSharedBuffer(), out.length());
-    } else {
-      putOutput(row);
-    }
+    putOutput(row);
   }
 
   @Override
   public void remove(U mapKey) throws IOException {
-    removeRow(packedMap(), rowOf(mapKey));
-  }
-
-  private void removeRow(@Nullable PackedMap map, RowKey row) {
-    if (map != null && map.isWhole()) {
-      map.remove(row);
-    } else {
-      rows.delete(row);
-    }
+    rows.delete(rowOf(mapKey));
   }
 
   @Override
   public boolean isEmpty() {
-    PackedMap map = loadedMap();
-    return (map != null && map.isWhole()) ? map.isEmpty() : !rows.prefixCursor(row(), 1).next();
+    return !rows.prefixCursor(row(), 1).next();
   }
 
   @Override
   public void clear() {
-    PackedMap map = packedMap();
-    if (map == null || !map.isWhole()) {
-      for (RowCursor cursor = rows.prefixCursor(row(), BATCH_ROWS); cursor.next(); ) {
-        rows.delete(cursor.key());
-      }
-    }
-    if (map != null) {
-      map.clear();
+
+    for (RowCursor cursor = rows.prefixCursor(row(), BATCH_ROWS); cursor.next(); ) {
+      rows.delete(cursor.key());
     }
   }
 
   /** Like Flink's RocksDB backend, copies are of the map that is current when iterating begins. */
   @Override
   public Iterable<Map.Entry<U, V>> entries() {
-    return packed == null ? () -> new Entries<>(null, row(), e -> e) : view(e -> e);
+    return () -> new Entries<>(row(), entry -> entry);
   }
 
   @Override
   public <T extends @Nullable Object> Iterable<T> view(Function<Map.Entry<U, V>, T> part) {
-    PackedMap map = loadedMap();
-    RowKey prefix = map == null ? row().copy() : map.row(new RowKey());
-    return () -> new Entries<>(map, prefix, part);
+    RowKey prefix = row().copy();
+    return () -> new Entries<>(prefix, part);
   }
 
   @Override
   byte @Nullable [] serialized(RowKey row) throws IOException {
-    Iterator<Map.Entry<U, V>> entries = new Entries<>(null, row, entry -> entry);
+    Iterator<Map.Entry<U, V>> entries = new Entries<>(row, entry -> entry);
     return entries.hasNext()
         ? KvStateSerializer.serializeMap(() -> entries, mapKeys, values)
         : null;
@@ -170,17 +118,14 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
 
   /** Iterates over the entries of one map, or over a part of each entry. */
   private final class Entries<T extends @Nullable Object> implements Iterator<T> {
-    private final @Nullable PackedMap map;
     private final RowCursor cursor;
     private final Function<Map.Entry<U, V>, T> part;
     private boolean hasMoved;
     private boolean hasRow;
     private @Nullable Entry returned;
 
-    Entries(@Nullable PackedMap map, RowKey prefix, Function<Map.Entry<U, V>, T> part) {
-      this.map = map;
-      this.cursor =
-          map != null && map.isWhole() ? map.cursor() : rows.prefixCursor(prefix, BATCH_ROWS);
+    Entries(RowKey prefix, Function<Map.Entry<U, V>, T> part) {
+      this.cursor = rows.prefixCursor(prefix, BATCH_ROWS);
       this.part = part;
     }
 
@@ -201,7 +146,7 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
         return null;
       }
       hasMoved = false;
-      returned = new Entry(map, cursor.key(), cursor.value());
+      returned = new Entry(cursor.key(), cursor.value());
       return part.apply(returned);
     }
 
@@ -211,7 +156,7 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
         throw new IllegalStateException("the iterator has no entry to remove");
       }
       returned.isRemoved = true;
-      removeRow(map, returned.row);
+      rows.delete(returned.row);
     }
   }
 
@@ -219,14 +164,14 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
   private final class Entry implements Map.Entry<U, V> {
     private final RowKey row = new RowKey();
     private final ByteRange stored = new ByteRange();
-    private final @Nullable PackedMap map;
+
     private @Nullable U mapKey;
     private @Nullable V value;
     private boolean hasValue;
     private boolean isRemoved;
 
-    Entry(@Nullable PackedMap map, RowKey key, ByteRange bytes) {
-      this.map = map;
+    Entry(RowKey key, ByteRange bytes) {
+
       row.set(key.keyGroup(), key.array(), key.offset(), key.prefixLength(), key.length());
       stored.set(bytes.array(), bytes.offset(), bytes.length());
     }
@@ -270,7 +215,7 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
       V before = getValue();
       value = newValue;
       try {
-        putRow(map, row, newValue);
+        putRow(row, newValue);
       } catch (IOException e) {
         throw new FlinkRuntimeException("cannot serialize a value of a map state", e);
       }

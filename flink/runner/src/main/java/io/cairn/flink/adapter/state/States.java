@@ -39,11 +39,9 @@ final class States {
       return caching == null ? new RowListState(parts) : new CachedListState(parts, caching);
     }
     if (descriptor.getType() == StateDescriptor.Type.MAP) {
-      if (caching == null) {
-        return new RowMapState(parts, null);
-      }
-      return caching.announcesChanges() && hasRows(parts.serializer().snapshotConfiguration())
-          ? new RowMapState(parts, new PackedMaps<>(parts, caching))
+      return caching == null
+              || (caching.announcesChanges() && hasRows(parts.serializer().snapshotConfiguration()))
+          ? new RowMapState(parts)
           : new CachedMapState(parts, caching);
     }
     RowState<K, N, V> values =

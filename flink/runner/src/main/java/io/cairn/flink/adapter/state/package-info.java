@@ -4,8 +4,7 @@
  * and a suffix. This package takes no snapshots, because Cairn's snapshots contain the tables. The
  * classes whose names begin with {@code Row} behave like Flink's RocksDB backend: values are
  * copies, and a map is iterated in the order of its serialized keys. Those whose names begin with
- * {@code Cached} behave like the heap backend, and write the same rows later. Those that begin with
- * {@code Packed} keep the maps of SQL's rows in the same cache, but as bytes.
+ * {@code Cached} behave like the heap backend, and write the same rows later.
  *
  * <p>Each state and each timer queue is one table. Its rows have the bytes of the entries of a
  * canonical savepoint, so that state can be imported and exported without deserializing values:
