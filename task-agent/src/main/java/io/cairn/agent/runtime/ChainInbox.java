@@ -329,7 +329,12 @@ final class ChainInbox implements InputChannel.Listener {
   }
 
   private int[] takeCredits() {
-    int[] ready = credited.stream().toArray();
+    int[] ready = new int[credited.cardinality()];
+    int port = -1;
+    for (int i = 0; i < ready.length; i++) {
+      port = credited.nextSetBit(port + 1);
+      ready[i] = port;
+    }
     credited.clear();
     return ready;
   }

@@ -26,6 +26,9 @@ public final class OutputPort {
 
   private static final long UNDER_WAY_NANOS = ChannelLimits.UNDER_WAY.toNanos();
 
+  /** A buffer may hold this fraction of the bytes that already wait for credit. */
+  private static final int WAITING_DIVISOR = 4 * ChannelLimits.BUFFERS_PER_CHANNEL;
+
   private final OutputChannel channel;
   private final ChainOutputs outputs;
 
@@ -61,6 +64,8 @@ public final class OutputPort {
    */
   private @Nullable ArrayDeque<ChannelBuffer> waiting;
 
+  private long waitingBytes;
+
   OutputPort(OutputChannel channel, ChainOutputs outputs) {
     this.channel = channel;
     this.outputs = outputs;
@@ -79,16 +84,27 @@ public final class OutputPort {
       return;
     }
     int more = Elements.MAX_LENGTH_BYTES + size;
-    if (length > 0 && length + more > bufferBytes) {
+    if (length > 0 && length + more > fullBytes()) {
       seal();
     }
     makeRoom(more);
     append(record, offset, size);
-    if (length >= bufferBytes) {
+    if (length >= fullBytes()) {
       seal();
     } else {
       note();
     }
+  }
+
+  /**
+   * Returns the size at which the current buffer is full. A window or a mini-batch emits a burst
+   * after a pause, when the measured rate is at its lowest. A barrier must wait for the whole burst
+   * anyway, so small buffers would gain nothing, and would cost a switch of threads for every few
+   * records.
+   */
+  private int fullBytes() {
+    return (int)
+        Math.max(bufferBytes, Math.min(outputs.bufferBytes(), waitingBytes / WAITING_DIVISOR));
   }
 
   private void append(byte[] record, int from, int size) {
@@ -195,6 +211,7 @@ public final class OutputPort {
       waiting = new ArrayDeque<>(2);
     }
     waiting.add(full);
+    waitingBytes += full.length();
     outputs.waits(full.length());
   }
 
@@ -251,6 +268,7 @@ public final class OutputPort {
     }
     while (waiting != null && !waiting.isEmpty() && channel.isReady()) {
       ChannelBuffer next = waiting.remove();
+      waitingBytes -= next.length();
       channel.send(next);
       outputs.sent(next.length());
     }
@@ -279,7 +297,7 @@ public final class OutputPort {
 
   private void makeRoom(int more) {
     if (bytes.length - length < more) {
-      int grown = Math.min(bufferBytes, Math.max(FIRST_SIZE, bytes.length * 4));
+      int grown = Math.min(fullBytes(), Math.max(FIRST_SIZE, bytes.length * 4));
       bytes = Arrays.copyOf(bytes, Math.max(grown, length + more));
     }
   }

@@ -52,6 +52,25 @@ class OutputPortTest {
     assertEquals(0, room.bytes);
   }
 
+  @Test
+  void aBurstAfterAPauseTravelsInLargeBuffers() throws Exception {
+    outputs.now(TimeUnit.SECONDS.toNanos(10));
+    channel.credits = 0;
+    for (int i = 0; i < 50_000; i++) {
+      record(100);
+    }
+    channel.credits = Integer.MAX_VALUE;
+    outputs.credited(0, outputs.now());
+    outputs.flush();
+    assertTrue(sent.size() < 300, sent.size() + " buffers");
+    assertTrue(sent.stream().allMatch(one -> one.length() <= ChannelLimits.BUFFER_BYTES));
+
+    sent.clear();
+    record(100);
+    record(100);
+    assertEquals(1, sent.size(), "after the burst, the measured rate counts again");
+  }
+
   private String sentAfter(long watermark, long idleAsOf) throws Exception {
     channel.credits = 1;
     outputs.time(watermark, idleAsOf, 0);
