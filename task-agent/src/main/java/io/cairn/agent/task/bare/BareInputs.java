@@ -127,9 +127,10 @@ final class BareInputs {
 
   /**
    * Passes at most {@code budget} messages to the operator. Reading also stops after a snapshot,
-   * when the operator has no room, and when the task must pause.
+   * when the operator has no room, and when the task must pause. Returns the part of the budget
+   * that was used.
    */
-  void read(BareOperator operator, BooleanSupplier pauses, int budget, long now) throws Exception {
+  int read(BareOperator operator, BooleanSupplier pauses, int budget, long now) throws Exception {
     int left = budget;
     while (left > 0 && hasMore() && !pauses.getAsBoolean() && operator.room() > 0) {
       if (backlog.status() == BareInFlight.Backlog.NONE) {
@@ -141,6 +142,7 @@ final class BareInputs {
         left--;
       }
     }
+    return budget - left;
   }
 
   /** Reads one element of the current port, and returns the remaining budget. */
@@ -215,6 +217,15 @@ final class BareInputs {
     return timeouts.isEmpty()
         ? Long.MAX_VALUE
         : timeouts.remainingNanos(aligner.next(), now, Long.MAX_VALUE);
+  }
+
+  /** Returns the checkpoint whose barriers may now pass the messages of all ports, or 0. */
+  long unalignedCheckpoint(long now) {
+    boolean isDue =
+        unalignedInNanos(now) == 0
+            && ports.stream()
+                .allMatch(port -> urgent.contains(port) || backlog.allowsUnaligned(port.edge));
+    return isDue ? aligner.next() : 0;
   }
 
   /** Returns whether the task has yet to take its snapshot for a running checkpoint. */

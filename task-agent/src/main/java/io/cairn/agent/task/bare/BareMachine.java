@@ -72,6 +72,7 @@ public final class BareMachine implements Machine {
   private final BareOutputs outputs;
   private final BareCheckpoints checkpoints;
   private final BareBacklog backlog;
+  private final BarrierWait barrierWait = new BarrierWait();
   private final BooleanSupplier pauses = this::mustPause;
   private final ArrayDeque<Feedback> feedback = new ArrayDeque<>();
   private final Map<InputChannel, MessageAssembler> assemblers = new HashMap<>();
@@ -274,7 +275,8 @@ public final class BareMachine implements Machine {
       boolean lackedRoom = hurries && operator.room() == 0;
       inputs.readAhead(operator, now);
       sliceEndNanos = hurries ? wiring.threads().nanos() + SLICE_NANOS : 0;
-      inputs.read(operator, pauses, budget, now);
+      long waitNanos = barrierWait.remainingNanos(inputs.unalignedCheckpoint(now), now);
+      int messages = waitNanos > 0 ? 0 : inputs.read(operator, pauses, budget, now);
       boolean works =
           work(
               hurries && inputs.awaitsBarrier() ? Math.min(budget, BUDGET_BEFORE_BARRIER) : budget);
@@ -286,13 +288,14 @@ public final class BareMachine implements Machine {
       noteWatermark();
       hasRoom = operator.room() > 0;
       long untilFlush = outputs.flushIfDue(now);
-      boolean more = works || (hasRoom && inputs.hasMore());
+      boolean more = works || (hasRoom && waitNanos == 0 && inputs.hasMore());
       if (hasCut || (lackedRoom && hasRoom) || (more && !outputs.isBlocked())) {
+        barrierWait.continuesAfter(hasCut ? 0 : messages, now);
         return 0;
       }
       long rest = Math.min(untilFlush, ChainMachine.LONGEST_REST_NANOS);
-      long untilUnaligned = inputs.unalignedInNanos(now);
-      return untilUnaligned == 0 ? rest : Math.min(rest, untilUnaligned);
+      long untilDue = waitNanos > 0 ? waitNanos : inputs.unalignedInNanos(now);
+      return untilDue == 0 ? rest : Math.min(rest, untilDue);
     } catch (Throwable e) { // User code may throw any Throwable.
       throw chain.blame().of(identity.task(), e);
     }
