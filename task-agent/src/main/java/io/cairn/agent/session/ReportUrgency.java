@@ -13,6 +13,9 @@ import java.util.Map;
  * checkpoint can complete once all tasks have sent their acks. In both cases, one task's report
  * changes nothing until the last task has reported too. So this class counts the reports, and
  * treats only the last one as urgent.
+ *
+ * <p>The last LOCAL still waits a moment. A small snapshot is uploaded in that time, and then one
+ * entry of the Raft log holds both stages.
  */
 final class ReportUrgency {
 
@@ -31,7 +34,11 @@ final class ReportUrgency {
         }
       };
 
+  /** The last LOCAL waits for this many ticks of the session, which is 25 to 50 ms. */
+  private static final int LOCAL_TICKS = 2;
+
   private final SessionListener agent;
+  private int ticksLeft;
 
   ReportUrgency(SessionListener agent) {
     this.agent = agent;
@@ -41,9 +48,27 @@ final class ReportUrgency {
   boolean isUrgent(List<Report> reports) {
     boolean urgent = false;
     for (Report report : reports) {
-      urgent |= report.stage().map(this::isLast).orElse(!report.canWait());
+      urgent |= report.stage().map(this::isUrgent).orElse(!report.canWait());
     }
     return urgent;
+  }
+
+  private boolean isUrgent(Report.Stage stage) {
+    if (!isLast(stage)) {
+      return false;
+    }
+    boolean waits = stage.kind() == Report.Stage.Kind.LOCAL;
+    if (!waits) {
+      ticksLeft = 0;
+    } else if (ticksLeft == 0) {
+      ticksLeft = LOCAL_TICKS;
+    }
+    return !waits;
+  }
+
+  /** Counts a tick of the session, and returns whether the reports have waited long enough. */
+  boolean tick() {
+    return ticksLeft > 0 && --ticksLeft == 0;
   }
 
   private boolean isLast(Report.Stage stage) {

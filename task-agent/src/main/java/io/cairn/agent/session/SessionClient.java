@@ -246,6 +246,9 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
     }
     seekSuccessor(
         session, LeaderSilence.isUnusual(silentMillis, welcome.getHeartbeatMillis()), now);
+    if (urgency.tick()) {
+      sendReports();
+    }
     if (now >= heartbeatDueMillis
         || (now - heartbeatSentMillis >= EARLY_HEARTBEAT_MILLIS
             && (listener.hasNewCopies() || listener.hasFirstInput() || listener.hasClient()))) {

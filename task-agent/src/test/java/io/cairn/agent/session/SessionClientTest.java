@@ -1,6 +1,7 @@
 package io.cairn.agent.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.protocol.channel.FramedClient;
@@ -215,6 +216,21 @@ class SessionClientTest {
     awaitSessionThread(); // the report waits before the heartbeat is due
     clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(100));
     await(() -> one.reports.size() == 3); // with the heartbeat
+  }
+
+  @Test
+  void theLastLocalSnapshotWaitsTwoTicksForItsAck() {
+    RecordingListener agent = new RecordingListener();
+    agent.tasksHere = 1;
+    ReportUrgency urgency = new ReportUrgency(agent);
+    assertFalse(urgency.isUrgent(List.of(status(TaskPhase.TASK_PHASE_LOCAL))));
+    assertFalse(urgency.tick());
+    assertTrue(urgency.isUrgent(List.of(ack(0))));
+    assertFalse(urgency.tick(), "the ack has taken the report along");
+
+    assertFalse(urgency.isUrgent(List.of(status(TaskPhase.TASK_PHASE_LOCAL))));
+    assertEquals(
+        List.of(false, true, false), List.of(urgency.tick(), urgency.tick(), urgency.tick()));
   }
 
   @Test
