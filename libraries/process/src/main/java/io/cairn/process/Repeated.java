@@ -3,6 +3,8 @@ package io.cairn.process;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +42,29 @@ public final class Repeated implements Runnable {
         Executors.newSingleThreadScheduledExecutor(Daemons.named(thread));
     var unused = own.scheduleWithFixedDelay(this, firstMillis, pauseMillis, TimeUnit.MILLISECONDS);
     return own::shutdownNow;
+  }
+
+  /** Starts a schedule whose first run is at once, and which asks for the pause after each run. */
+  public Running start(String thread, LongSupplier pauseMillis) {
+    AtomicBoolean closed = new AtomicBoolean();
+    Thread own =
+        Daemons.of(
+            thread,
+            () -> {
+              try {
+                while (!closed.get()) {
+                  run();
+                  Thread.sleep(pauseMillis.getAsLong());
+                }
+              } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+              }
+            });
+    own.start();
+    return () -> {
+      closed.set(true);
+      own.interrupt();
+    };
   }
 
   @Override

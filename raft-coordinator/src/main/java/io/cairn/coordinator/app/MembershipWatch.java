@@ -37,6 +37,7 @@ final class MembershipWatch {
   private static final Logger LOG = LoggerFactory.getLogger(MembershipWatch.class);
 
   private static final long PERIOD_MILLIS = 100;
+  private static final long PERIOD_WITH_LEADER_MILLIS = 500;
 
   /**
    * After this long without a leader, the other coordinators are asked whether this replica was
@@ -65,6 +66,7 @@ final class MembershipWatch {
   private final PeerClient peers;
   private final boolean mayFound;
   private boolean founded;
+  private boolean hasLeader;
   private long silentSince = System.nanoTime();
   private String lastWarning = "";
   private long warnedAt;
@@ -91,11 +93,15 @@ final class MembershipWatch {
 
   Repeated.Running start() {
     return new Repeated("watch the membership", this::look)
-        .start(configured.selfId() + "-membership", 0, PERIOD_MILLIS);
+        .start(
+            configured.selfId() + "-membership",
+            () -> hasLeader ? PERIOD_WITH_LEADER_MILLIS : PERIOD_MILLIS);
   }
 
   private void look() {
-    if (cluster.replica().leadership().leaderId().isPresent()) {
+    boolean hadLeader = hasLeader;
+    hasLeader = cluster.replica().leadership().leaderId().isPresent();
+    if (hasLeader || hadLeader) {
       silentSince = System.nanoTime();
     } else if (cluster.group().status().isEmpty()) {
       waitOrFound();

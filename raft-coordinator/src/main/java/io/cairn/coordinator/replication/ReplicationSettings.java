@@ -28,10 +28,7 @@ public record ReplicationSettings(
     Duration longestElectionTimeout,
     Duration maxElectionDelay,
     Duration snapshotInterval) {
-  /**
-   * The election timeout of a healthy cluster, which equals ten heartbeat intervals. In
-   * measurements over several hours, it caused no unnecessary election.
-   */
+  /** The election timeout of a healthy cluster. */
   public static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofMillis(300);
 
   /** The default of {@link #maxElectionDelay}. */
@@ -39,6 +36,10 @@ public record ReplicationSettings(
 
   /** The default of {@link #snapshotInterval}, which limits how much log a restart replays. */
   public static final Duration DEFAULT_SNAPSHOT_INTERVAL = Duration.ofSeconds(60);
+
+  private static final long USUAL_HEARTBEAT_MILLIS = 100;
+  private static final int FEWEST_HEARTBEATS = 3;
+  private static final int MOST_HEARTBEATS = 10;
 
   /** Creates settings with a fixed election timeout. */
   public ReplicationSettings(
@@ -68,5 +69,27 @@ public record ReplicationSettings(
         longestElectionTimeout,
         maxElectionDelay,
         snapshotInterval);
+  }
+
+  /**
+   * Returns how many heartbeats the leader sends in one {@link #electionTimeout}. Heartbeats are
+   * most of what an idle cluster costs, because each passes nine threads. They travel over TCP, so
+   * more of them would not make up for a lost one.
+   */
+  public int heartbeatsPerTimeout() {
+    return (int)
+        Math.max(
+            FEWEST_HEARTBEATS,
+            Math.min(MOST_HEARTBEATS, electionTimeout.toMillis() / USUAL_HEARTBEAT_MILLIS));
+  }
+
+  /**
+   * Returns the part of a pause between two heartbeats that does not count as a delay. The rest, a
+   * tenth of the timeout, is a margin that lets the timeout grow in time.
+   */
+  public Duration expectedSilence() {
+    return electionTimeout
+        .dividedBy(heartbeatsPerTimeout())
+        .minus(electionTimeout.dividedBy(MOST_HEARTBEATS));
   }
 }

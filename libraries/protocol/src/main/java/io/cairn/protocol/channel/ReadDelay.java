@@ -4,45 +4,72 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Measures for how long data may have been waiting in the sockets of some event loops. A loop reads
  * its sockets between two runs of a periodic task. So everything that had arrived by the last run
  * but one has been read. This class is thread-safe.
+ *
+ * <p>Only a leader needs the measurement, so the task rests while no one asks.
  */
 final class ReadDelay {
   private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  /** The task rests after this many runs without a question. A busy loop makes no runs. */
+  private static final int UNASKED_RUNS = 100;
+
   private final List<Turns> all = new ArrayList<>();
 
   private static final class Turns implements Runnable {
-    private long lastNanos = System.nanoTime();
-    private volatile long readUpToNanos = lastNanos;
+    private final EventExecutor loop;
+    private long lastNanos;
+    private long readUpToNanos;
+    private int runsLeft;
+
+    Turns(EventExecutor loop) {
+      this.loop = loop;
+    }
 
     @Override
-    public void run() {
+    public synchronized void run() {
       readUpToNanos = lastNanos;
       lastNanos = System.nanoTime();
+      if (--runsLeft > 0) {
+        schedule();
+      }
+    }
+
+    synchronized long delayNanos() {
+      long now = System.nanoTime();
+      if (runsLeft == 0) {
+        lastNanos = now;
+        readUpToNanos = now;
+        schedule();
+      }
+      runsLeft = UNASKED_RUNS;
+      return now - readUpToNanos - 2 * PERIOD_NANOS;
+    }
+
+    private void schedule() {
+      try {
+        var unused = loop.schedule(this, PERIOD_NANOS, TimeUnit.NANOSECONDS);
+      } catch (RejectedExecutionException closed) {
+        // The measurement ends with the loop.
+      }
     }
   }
 
-  /** Begins to measure. The measurement ends with the loops. */
   ReadDelay(EventLoopGroup loops) {
-    for (EventExecutor loop : loops) {
-      Turns turns = new Turns();
-      all.add(turns);
-      var unused =
-          loop.scheduleWithFixedDelay(turns, PERIOD_NANOS, PERIOD_NANOS, TimeUnit.NANOSECONDS);
-    }
+    loops.forEach(loop -> all.add(new Turns(loop)));
   }
 
   /** Returns the delay of the slowest loop, which is 0 while all loops keep up. */
   long nanos() {
-    long now = System.nanoTime();
     long longest = 0;
     for (Turns turns : all) {
-      longest = Math.max(longest, now - turns.readUpToNanos - 2 * PERIOD_NANOS);
+      longest = Math.max(longest, turns.delayNanos());
     }
     return longest;
   }

@@ -76,6 +76,9 @@ public final class EventStream implements AutoCloseable {
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, "text/event-stream");
     response.getHeaders().put(HttpHeader.CACHE_CONTROL, "no-store");
     subscribers.add(new Subscriber(response, callback, mayListen));
+    synchronized (this) {
+      notifyAll();
+    }
   }
 
   /** Returns the number of open streams. */
@@ -83,8 +86,21 @@ public final class EventStream implements AutoCloseable {
     return subscribers.size();
   }
 
+  /** Waits until there is a subscriber. Returns false if the schedule has ended. */
+  private synchronized boolean awaitSubscriber() {
+    try {
+      while (subscribers.isEmpty()) {
+        wait();
+      }
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
   private void look() {
-    if (subscribers.isEmpty()) {
+    if (!awaitSubscriber()) {
       return;
     }
     if (++looks % LOOKS_PER_CHECK == 0) {

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.replication.election;
 
 import io.cairn.process.Patience;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ public final class LeaderWatch {
   private final Patience patience;
   private final Succession succession = new Succession();
   private final long spreadNanos;
+  private final long expectedSilenceNanos;
   private long term;
   private long ownTerm;
   private long heardNanos;
@@ -57,6 +59,12 @@ public final class LeaderWatch {
 
   /** Creates the watch of a replica that knows no leader yet. */
   public LeaderWatch(Patience patience, long spreadNanos, long now) {
+    this(patience, spreadNanos, Duration.ZERO, now);
+  }
+
+  /** Creates a watch for which a leader's silence is a delay only beyond the expected time. */
+  public LeaderWatch(Patience patience, long spreadNanos, Duration expectedSilence, long now) {
+    this.expectedSilenceNanos = expectedSilence.toNanos();
     this.patience = patience;
     this.spreadNanos = spreadNanos;
     this.heardNanos = now;
@@ -102,7 +110,7 @@ public final class LeaderWatch {
     long silence = now - heardNanos;
     heardNanos = now;
     if (ofTerm == term) {
-      patience.waited(silence, now);
+      patience.waited(Math.max(0, silence - expectedSilenceNanos), now);
       return false;
     }
     boolean givenUp = isTimeout(silence, now) || (election != null && election.afterTimeout());

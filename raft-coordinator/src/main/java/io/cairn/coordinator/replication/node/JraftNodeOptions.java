@@ -49,6 +49,7 @@ public final class JraftNodeOptions {
         };
     options.setSync(true); // Sync every append to disk.
     options.setSyncMeta(true); // Sync the term and the vote to disk.
+    options.setElectionHeartbeatFactor(settings.heartbeatsPerTimeout());
     options.setMaxElectionDelayMs(Math.toIntExact(settings.maxElectionDelay().toMillis()));
     // Confirm reads with a round of heartbeats, because lease-based reads depend on clocks.
     options.setReadOnlyOptions(ReadOnlyOption.ReadOnlySafe);

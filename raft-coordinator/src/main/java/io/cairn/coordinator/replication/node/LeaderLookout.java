@@ -66,6 +66,7 @@ final class LeaderLookout implements LeadershipListener, AutoCloseable {
         new LeaderWatch(
             new Patience(settings.electionTimeout(), settings.longestElectionTimeout()),
             settings.maxElectionDelay().toNanos(),
+            settings.expectedSilence(),
             System.nanoTime());
     watch.patience().startedSlower(StartPace.timesSlower(), System.nanoTime());
     this.times = new ElectionTimes(watch, this::rank, System::nanoTime);

@@ -1,8 +1,12 @@
 package io.cairn.coordinator.replication.rpc;
 
+import com.alipay.remoting.TimerHolder;
 import com.alipay.remoting.serialization.SerializerManager;
 import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import io.cairn.coordinator.replication.disk.LogOptions;
+import io.netty.util.HashedWheelTimer;
+import java.lang.reflect.Field;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Installs the process-wide settings of jraft and of its network library Bolt. Both libraries keep
@@ -10,6 +14,9 @@ import io.cairn.coordinator.replication.disk.LogOptions;
  * connection is created.
  */
 public final class JraftGuards {
+  /** Requests time out up to this much too late. Elections have timers of their own. */
+  private static final long TIMER_TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
   private static boolean installed;
 
   private JraftGuards() {}
@@ -31,6 +38,25 @@ public final class JraftGuards {
     }
     // Check each frame's length, type and arrival time before Bolt decodes it.
     RaftProtocol.install();
+    slowDownTimer();
     installed = true;
+  }
+
+  /**
+   * Bolt's timer for the timeouts of requests wakes a hundred times a second, and has no setting
+   * for that. Its tick can be changed only before its first use.
+   */
+  private static void slowDownTimer() {
+    try {
+      Field state = HashedWheelTimer.class.getDeclaredField("workerState");
+      Field tick = HashedWheelTimer.class.getDeclaredField("tickDuration");
+      state.setAccessible(true);
+      tick.setAccessible(true);
+      if (state.getInt(TimerHolder.getTimer()) == HashedWheelTimer.WORKER_STATE_INIT) {
+        tick.setLong(TimerHolder.getTimer(), TIMER_TICK_NANOS);
+      }
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("this version of Netty has another timer", e);
+    }
   }
 }

@@ -23,6 +23,22 @@ class LeaderWatchTest {
   }
 
   @Test
+  void thePauseBetweenHeartbeatsIsNoDelay() {
+    LeaderWatch quiet = new LeaderWatch(patience, 0, Duration.ofMillis(70), 0);
+    long now = 0;
+    for (int beat = 0; beat < 100; beat++) {
+      now += millis(170);
+      var unused = quiet.heard(1, now);
+    }
+    assertEquals(millis(300), quiet.timeoutNanos(now));
+    for (int beat = 0; beat < 100; beat++) {
+      now += millis(270);
+      var unused = quiet.heard(1, now);
+    }
+    assertEquals(millis(600), quiet.timeoutNanos(now));
+  }
+
+  @Test
   void aFollowerStandsWhenTheLeaderHasBeenSilentLongEnoughAndThenSoonAgain() {
     watch.heard(1, millis(1_000));
     assertEquals(290, lookIn(1_010, 0));
