@@ -22,7 +22,7 @@ enum SqlSizes {
 
     @Override
     SqlEngine.Memory memory(Setup setup, int query, long events) {
-      long kept = KEEPING_BIDS.contains(query) ? events * HEAP_BYTES_PER_BID >> 20 : 0;
+      long kept = KEEPING_BIDS.contains(query) ? (events * HEAP_BYTES_PER_BID) >> 20 : 0;
       return new SqlEngine.Memory(
           LEAST_HEAP_MIB + (int) kept, STATE_MIB - (setup.isFlink() ? 0 : WINDOW_BUFFERS_MIB));
     }
