@@ -17,6 +17,7 @@ import io.cairn.coordinator.replication.Await;
 import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.replication.node.JraftReplicatedState;
 import io.cairn.coordinator.replication.node.TestCluster;
+import io.cairn.process.Daemons;
 import io.cairn.process.HostPort;
 import io.cairn.protocol.channel.Complaints;
 import java.io.ByteArrayOutputStream;
@@ -174,18 +175,28 @@ class RaftPortTest {
   /** Answers whatever is asked with a response that holds a Hessian object. */
   private static void answer(ServerSocket rogue, AtomicBoolean asked) {
     while (!rogue.isClosed()) {
-      try (Socket peer = rogue.accept()) {
-        byte[] header = peer.getInputStream().readNBytes(22);
-        if (header.length == 22) {
-          byte[] response = frame(RESPONSE, "java.util.HashMap", 'H', 'Z');
-          System.arraycopy(header, 5, response, 5, 4); // the request's number
-          peer.getOutputStream().write(response);
-          asked.set(true);
-          peer.getInputStream().readAllBytes();
-        }
-      } catch (IOException gone) {
-        // the next one
+      try {
+        Socket peer = rogue.accept();
+        // Bolt may open a connection and leave it unused, which must not block the next one.
+        Daemons.of("rogue", () -> answer(peer, asked)).start();
+      } catch (IOException closed) {
+        return;
       }
+    }
+  }
+
+  private static void answer(Socket peer, AtomicBoolean asked) {
+    try (peer) {
+      byte[] header = peer.getInputStream().readNBytes(22);
+      if (header.length == 22) {
+        byte[] response = frame(RESPONSE, "java.util.HashMap", 'H', 'Z');
+        System.arraycopy(header, 5, response, 5, 4); // the request's number
+        peer.getOutputStream().write(response);
+        asked.set(true);
+        peer.getInputStream().readAllBytes();
+      }
+    } catch (IOException gone) {
+      // The replica has closed the connection.
     }
   }
 
