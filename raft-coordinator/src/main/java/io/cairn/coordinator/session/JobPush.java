@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,10 @@ final class JobPush {
   private final Map<JobId, JobView> sent = new HashMap<>();
   private final Map<JobId, Attempt> deployed = new HashMap<>();
   private final Set<JobId> postponed = new HashSet<>();
+
+  /** The jobs whose deployment waits until the log is trusted. Each heartbeat tries again. */
+  private final Set<JobId> withheld = new TreeSet<>();
+
   private Set<JobId> hosted = Set.of();
 
   JobPush(FramedConnection<CoordinatorMessage> connection, Term term, Placement self) {
@@ -49,6 +54,10 @@ final class JobPush {
    */
   void hosts(Set<JobId> jobs, ClusterState state, JobViewCache cache) {
     hosted = jobs;
+    for (JobId job : List.copyOf(withheld)) {
+      withheld.remove(job);
+      sync(job, state, cache);
+    }
     sent.values().removeIf(view -> view.getEnded() && !jobs.contains(new JobId(view.getJobId())));
     deployed.keySet().retainAll(sent.keySet());
     for (JobId job : jobs) {
@@ -70,8 +79,9 @@ final class JobPush {
       postponed.add(id);
       return;
     }
-    if (placedNow) {
-      deploy(state, job, cache);
+    if (placedNow && !deploy(state, job, cache)) {
+      withheld.add(id);
+      return;
     }
     JobView view =
         job == null ? JobViews.unknown(term, id) : cache.view(term, job, state.members().format());
@@ -91,18 +101,24 @@ final class JobPush {
   /**
    * Sends the deployment, unless all tasks run already. Every agent must have had it then, so a new
    * leader need not send it again. It can be large, because it lists all tasks of the job.
+   *
+   * @return false if the deployment must wait
    */
-  private void deploy(ClusterState state, @Nullable JobState job, JobViewCache cache) {
+  private boolean deploy(ClusterState state, @Nullable JobState job, JobViewCache cache) {
     if (job == null
         || job.attemptNumber().equals(deployed.get(job.id()))
         || Slots.running(job) == job.spec().graph().taskCount()) {
-      return;
+      return true;
     }
     Optional<Deploy> deploy =
         cache.deployment(term, state, job).flatMap(all -> all.to(self, state, job));
     if (deploy.isPresent()) {
+      if (!cache.mayDeploy()) {
+        return false;
+      }
       deployed.put(job.id(), job.attemptNumber());
       connection.send(CoordinatorMessage.newBuilder().setDeploy(deploy.get()).build());
     }
+    return true;
   }
 }

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,20 @@ final class JobViewCache {
   /** The deployment that was needed last. Sessions are served job by job, so one is enough. */
   private @Nullable Deployment deployed;
 
+  private final BooleanSupplier isLogTrusted;
+
+  JobViewCache(BooleanSupplier isLogTrusted) {
+    this.isLogTrusted = isLogTrusted;
+  }
+
+  /**
+   * Returns whether deployments may be sent. A log that is restored from a backup may hold the
+   * deployment of an attempt that has long ended, whose tasks would process old input again.
+   */
+  boolean mayDeploy() {
+    return isLogTrusted.getAsBoolean();
+  }
+
   /**
    * Returns whether a task of the job's newest attempt is placed on this incarnation of the agent.
    */
@@ -51,8 +66,6 @@ final class JobViewCache {
     return known.agents().contains(agent);
   }
 
-  /** Returns the part of the job's deployment that is the same for all agents. */
-  // compares by identity, because equals would scan all tasks
   /** Returns the deployment of the job's newest attempt, if there is one. */
   Optional<Deployment> deployment(Term term, ClusterState state, JobState job) {
     if (deployed == null || !deployed.isOf(job)) {

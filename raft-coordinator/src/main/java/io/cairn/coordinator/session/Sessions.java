@@ -64,7 +64,7 @@ final class Sessions {
   private final Map<FramedConnection<CoordinatorMessage>, AgentSession> admitted =
       new ConcurrentHashMap<>();
 
-  private JobViewCache cache = new JobViewCache();
+  private JobViewCache cache = new JobViewCache(() -> false);
   private @Nullable Term leading;
 
   /** The size of {@link #active}, for other threads. */
@@ -204,7 +204,7 @@ final class Sessions {
    */
   void begin(Term term) {
     leading = term;
-    cache = new JobViewCache();
+    cache = new JobViewCache(() -> replicated.trust().isGranted());
     progress.clear();
     progress.kills().restore(replicated.state());
     retry();
