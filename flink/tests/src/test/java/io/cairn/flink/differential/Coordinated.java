@@ -27,6 +27,9 @@ import org.apache.flink.streaming.runtime.streamrecord.StreamRecord;
 @SuppressWarnings("serial")
 final class Coordinated extends AbstractStreamOperatorFactory<Long>
     implements OneInputStreamOperatorFactory<Long, Long>, CoordinatedOperatorFactory<Long> {
+  static final String EARLIER_EVENT_PRECEDES =
+      "an event from before the coordinator's snapshot precedes the subtask's";
+
   /** Handling a report takes this long, so that completions meet a coordinator that is busy. */
   private static final long HANDLING_MILLIS = 15;
 
@@ -109,7 +112,7 @@ final class Coordinated extends AbstractStreamOperatorFactory<Long>
           events.contains(new Beside(id, false))
               || finished
               || !events.contains(new Listening(true)),
-          "an event from before the coordinator's snapshot precedes the subtask's");
+          EARLIER_EVENT_PRECEDES);
       evidence.require(
           !events.contains(new Beside(id, true)),
           "an event from after the coordinator's snapshot follows the subtask's");

@@ -6,6 +6,7 @@ import io.cairn.flink.adapter.control.Outcome;
 import io.cairn.localcluster.Await;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +51,12 @@ final class OnMiniCluster extends Engine {
       try {
         Outcome outcome =
             new OnMiniCluster(flink, program, directory.resolve("flink-" + run)).run();
-        assertEquals(List.of(), outcome.brokenRules(), () -> "Flink breaks rules in " + program);
+        List<String> broken = new ArrayList<>(outcome.brokenRules());
+        // Flink often breaks this rule with unaligned checkpoints. Cairn must keep it even then.
+        if (program.alignmentMillis() >= 0) {
+          broken.removeIf(Coordinated.EARLIER_EVENT_PRECEDES::equals);
+        }
+        assertEquals(List.of(), broken, () -> "Flink breaks rules in " + program);
         assertEquals(records, outcome.output().size(), () -> "Flink's records in " + program);
         return outcome;
       } catch (AssertionError | JobExecutionException | TimeoutException e) {
