@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 
 /**
@@ -90,10 +92,10 @@ public record LocalSnapshot(Path directory, List<SnapshotFile> files, Bytes cont
     return new SnapshotFile(name, writer, Files.size(file), Crc32c.of(file), immutable);
   }
 
-  /** Writes a file with {@link DurableFiles#writeUnnamed}, and returns its description. */
+  /** Writes a file without syncing it, and returns its description. */
   public static SnapshotFile write(Path directory, String name, UUID writer, byte[] content)
       throws IOException {
-    DurableFiles.writeUnnamed(directory.resolve(name), content);
+    Files.write(directory.resolve(name), content);
     return new SnapshotFile(name, writer, content.length, Crc32c.of(content), false);
   }
 
@@ -112,6 +114,40 @@ public record LocalSnapshot(Path directory, List<SnapshotFile> files, Bytes cont
   /** Writes the file list durably into the directory, and atomically replaces any older list. */
   public void writeList() throws IOException {
     DurableFiles.write(directory.resolve(LIST_FILE), SealedBytes.seal(MAGIC, this::writeBody));
+  }
+
+  /** Writes the first file list of the directory. See {@link #sync}. */
+  public void writeListUnsynced() throws IOException {
+    Files.write(directory.resolve(LIST_FILE), SealedBytes.seal(MAGIC, this::writeBody));
+  }
+
+  /**
+   * Makes a snapshot on disk survive a power loss. Its immutable files were synced when they were
+   * written. The caller must sync the parent of the snapshot's directory.
+   */
+  public void sync() throws IOException {
+    for (SnapshotFile file : files) {
+      if (!file.immutable()) {
+        DurableFiles.sync(directory.resolve(file.name()));
+      }
+    }
+    DurableFiles.sync(directory.resolve(LIST_FILE));
+    syncDirectories();
+  }
+
+  /** Makes the names of the snapshot's files durable. */
+  void syncDirectories() throws IOException {
+    Set<Path> directories = new TreeSet<>();
+    directories.add(directory);
+    for (SnapshotFile file : files) {
+      Path parent = directory.resolve(file.name()).getParent();
+      if (parent != null) {
+        directories.add(parent);
+      }
+    }
+    for (Path one : directories) {
+      DurableFiles.syncDirectory(one);
+    }
   }
 
   /**

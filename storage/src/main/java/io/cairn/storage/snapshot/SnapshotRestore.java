@@ -5,8 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
@@ -51,7 +49,7 @@ public final class SnapshotRestore {
     }
     RestoreResult result =
         request.snapshot().isInline() ? restoreInline(request) : restoreSegments(request, nearby);
-    syncDirectories(result.local());
+    result.local().syncDirectories();
     result.local().writeList();
     return result;
   }
@@ -147,22 +145,8 @@ public final class SnapshotRestore {
       }
     }
     LocalSnapshot placed = new LocalSnapshot(target, copy.files());
-    syncDirectories(placed);
+    placed.syncDirectories();
     placed.writeList();
     return new RestoreResult(placed, copy.stateBytes(), 0, false);
-  }
-
-  private static void syncDirectories(LocalSnapshot local) throws IOException {
-    Set<Path> directories = new TreeSet<>();
-    directories.add(local.directory());
-    for (SnapshotFile file : local.files()) {
-      Path parent = local.directory().resolve(file.name()).getParent();
-      if (parent != null) {
-        directories.add(parent);
-      }
-    }
-    for (Path directory : directories) {
-      DurableFiles.syncDirectory(directory);
-    }
   }
 }

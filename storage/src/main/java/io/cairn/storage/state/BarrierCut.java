@@ -1,6 +1,5 @@
 package io.cairn.storage.state;
 
-import io.cairn.storage.snapshot.DurableFiles;
 import io.cairn.storage.state.compaction.Compactor;
 import io.cairn.storage.state.compaction.SstFile;
 import java.io.EOFException;
@@ -96,7 +95,7 @@ final class BarrierCut {
   }
 
   /**
-   * Creates the target directory and durably links the cut's files into it.
+   * Creates the target directory and links the cut's files into it.
    *
    * @return the names of the additional files that are uploaded ahead; see {@link Compactor}
    * @throws CancellationException if the cut was cancelled
@@ -291,13 +290,11 @@ final class BarrierCut {
         // A CURRENT file holds the name of the manifest to use. Write a new one instead of copying
         // the database's file, which may already name a newer manifest.
         byte[] current = (name + "\n").getBytes(StandardCharsets.US_ASCII);
-        DurableFiles.writeUnnamed(target.resolve(CURRENT), current);
+        Files.write(target.resolve(CURRENT), current);
       }
     }
     Set<String> linked = live.files.stream().map(BarrierCut::plain).collect(Collectors.toSet());
-    Set<String> ahead = compactor == null ? Set.of() : compactor.linkAhead(target, linked);
-    DurableFiles.syncDirectory(target);
-    return ahead;
+    return compactor == null ? Set.of() : compactor.linkAhead(target, linked);
   }
 
   /** Copies the first {@code length} bytes of an append-only file. */
@@ -312,7 +309,6 @@ final class BarrierCut {
         }
         at += copied;
       }
-      out.force(true);
     }
   }
 

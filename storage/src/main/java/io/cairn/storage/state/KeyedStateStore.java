@@ -380,7 +380,9 @@ public final class KeyedStateStore implements AutoCloseable {
    * @throws IOException if the snapshot fails
    */
   public LocalSnapshot snapshotLocal(Path snapshotDirectory) throws IOException {
-    return beginSnapshot(snapshotDirectory).finish();
+    LocalSnapshot snapshot = beginSnapshot(snapshotDirectory).finish();
+    snapshot.sync();
+    return snapshot;
   }
 
   /**

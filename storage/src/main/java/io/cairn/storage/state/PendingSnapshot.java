@@ -55,10 +55,10 @@ public final class PendingSnapshot {
   /**
    * Completes the snapshot. It waits until RocksDB has flushed the memtables, and hard-links the
    * database's files into the snapshot directory. It then computes the checksums of the new files,
-   * and durably writes a list of all files in the snapshot.
+   * and writes a list of all files in the snapshot.
    *
-   * <p>The caller must sync the parent directory to make the snapshot directory's name durable. On
-   * any failure, this method tries to delete the snapshot directory.
+   * <p>The snapshot survives a power loss only after {@link LocalSnapshot#sync}. On any failure,
+   * this method tries to delete the snapshot directory.
    *
    * @throws CancellationException if the snapshot was cancelled or the store was closed
    * @throws CorruptStateException if RocksDB reports that its files are damaged
@@ -156,7 +156,7 @@ public final class PendingSnapshot {
     }
     checkNotCancelled();
     LocalSnapshot snapshot = new LocalSnapshot(directory, files);
-    snapshot.writeList();
+    snapshot.writeListUnsynced();
     return snapshot;
   }
 

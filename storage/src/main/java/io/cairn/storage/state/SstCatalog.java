@@ -1,10 +1,10 @@
 package io.cairn.storage.state;
 
+import io.cairn.storage.snapshot.DurableFiles;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.snapshot.SnapshotFile;
 import io.cairn.storage.state.compaction.SstFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -82,7 +82,8 @@ final class SstCatalog {
         if (file == null
             || (wereAhead.contains(name) && file.length() != Files.size(snapshot.resolve(name)))) {
           if (ahead.contains(name)) {
-            sync(snapshot.resolve(name));
+            // RocksDB has only just written the file, and may not have synced it yet.
+            DurableFiles.sync(snapshot.resolve(name));
           }
           file = LocalSnapshot.describe(snapshot, name, writer, true);
         }
@@ -95,12 +96,5 @@ final class SstCatalog {
     known = current;
     wereAhead = ahead;
     return described;
-  }
-
-  /** Makes a file durable that RocksDB has only just written, and may not have synced yet. */
-  private static void sync(Path file) throws IOException {
-    try (FileChannel channel = FileChannel.open(file)) {
-      channel.force(false);
-    }
   }
 }

@@ -22,7 +22,7 @@ public interface TaskListener {
   void barrierTaken(int task, long checkpointId);
 
   /**
-   * Called when a snapshot is durable on this machine. The task has kept processing since the
+   * Called when a snapshot is complete on this machine. The task has kept processing since the
    * barrier.
    *
    * @throws IOException if the snapshot cannot be recorded; the task then declines the checkpoint

@@ -5,14 +5,14 @@ import io.cairn.storage.state.StateMetrics;
 
 /**
  * One task's snapshot for a checkpoint, together with measurements of how it was taken. The
- * snapshot is durable on this machine.
+ * snapshot is complete on this machine.
  *
  * @param alignMillis the time from the first barrier to the last one
  * @param alignBytes the size of the records that were read during that time from the channels whose
  *     barrier had not arrived yet
  * @param inFlightBytes the size of the in-flight records that an unaligned checkpoint has added to
  *     the snapshot
- * @param localMillis the time from the last barrier until the snapshot was durable
+ * @param localMillis the time from the last barrier until the snapshot was complete
  * @param cost the cost of the snapshot so far, without its upload
  * @param metrics the metrics of the task's keyed state at the barrier
  */

@@ -134,8 +134,8 @@ public sealed interface Report {
 
   /**
    * A stage in taking a checkpoint. Every task of the job's current run (attempt) must reach it.
-   * LOCAL means that the snapshot is durable on the agent's disk. ACKED means that it is durable in
-   * the blob store.
+   * LOCAL means that the snapshot is complete on the agent's disk. ACKED means that it is durable
+   * in the blob store.
    */
   record Stage(long jobId, long attempt, long checkpointId, Kind kind) {
 

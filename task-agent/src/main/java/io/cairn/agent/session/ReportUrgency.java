@@ -8,8 +8,8 @@ import java.util.Map;
  * Decides whether new reports must be sent at once, or can wait for later ones. Only the session's
  * thread may use this class.
  *
- * <p>A task reports LOCAL when its snapshot is durable on the agent's disk. Once all of the agent's
- * tasks have reported LOCAL, the checkpoint survives the loss of the agent's process. The
+ * <p>A task reports LOCAL when its snapshot is complete on the agent's disk. Once all of the
+ * agent's tasks have reported LOCAL, the checkpoint survives the loss of the agent's process. The
  * checkpoint can complete once all tasks have sent their acks. In both cases, one task's report
  * changes nothing until the last task has reported too. So this class counts the reports, and
  * treats only the last one as urgent.

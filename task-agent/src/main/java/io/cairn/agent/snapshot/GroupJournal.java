@@ -1,23 +1,19 @@
 package io.cairn.agent.snapshot;
 
-import io.cairn.storage.snapshot.DurableFiles;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An append-only file for the small snapshots of many tasks. It uses group commit: all threads that
- * wait for the disk at the same time share one sync. This class is thread-safe.
+ * An append-only file for the small snapshots of many tasks. This class is thread-safe.
  *
  * <p>After a failed write, the content of the file is unknown, so all further writes are refused.
  *
- * <p>Writes hold this object's lock. A sync runs without the lock, in one thread at a time. The
- * file is not accessed through a {@code FileChannel}, because an interrupt of one thread would
- * close the channel for all threads.
+ * <p>The file is not accessed through a {@code FileChannel}, because an interrupt of one thread
+ * would close the channel for all threads.
  */
 final class GroupJournal {
 
@@ -26,9 +22,7 @@ final class GroupJournal {
   // These fields are guarded by this object's lock.
   private @Nullable RandomAccessFile file;
   private long end;
-  private long durable;
-  private boolean syncing;
-  private boolean named;
+
   private @Nullable IOException failure;
   private boolean deleted;
 
@@ -39,8 +33,6 @@ final class GroupJournal {
   GroupJournal(Path path, long end) {
     this.path = path;
     this.end = end;
-    this.durable = end;
-    this.named = end > 0;
   }
 
   Path path() {
@@ -52,36 +44,11 @@ final class GroupJournal {
   }
 
   /**
-   * Appends bytes, and waits until they are durable.
+   * Appends bytes without a sync. They survive a kill of this process, but not a power loss.
    *
    * @return the offset at which they begin
-   * @throws IOException if it is not certain that the bytes are durable; after a disk error, the
-   *     journal refuses all further writes
    */
-  long append(byte[] bytes) throws IOException {
-    long begin = write(bytes);
-    long wanted = begin + bytes.length;
-    while (true) {
-      long target;
-      RandomAccessFile open;
-      boolean first;
-      synchronized (this) {
-        awaitSync(wanted);
-        check();
-        if (durable >= wanted) {
-          return begin;
-        }
-        syncing = true;
-        target = end;
-        open = open();
-        first = !named;
-      }
-      sync(open, target, first);
-    }
-  }
-
-  /** Appends bytes without a sync. They survive a kill of this process, but not a power loss. */
-  synchronized long write(byte[] bytes) throws IOException {
+  synchronized long append(byte[] bytes) throws IOException {
     check();
     try {
       long begin = end;
@@ -90,7 +57,6 @@ final class GroupJournal {
       return begin;
     } catch (IOException e) {
       failure = e;
-      notifyAll();
       throw e;
     }
   }
@@ -114,49 +80,12 @@ final class GroupJournal {
     if (failure == null) {
       failure = new IOException(path + " was deleted");
     }
-    notifyAll();
     try {
       if (file != null) {
         file.close();
       }
     } finally {
       Files.deleteIfExists(path);
-    }
-  }
-
-  private void sync(RandomAccessFile open, long target, boolean first) {
-    IOException failed = null;
-    try {
-      open.getFD().sync();
-      if (first) {
-        Path directory = path.toAbsolutePath().getParent();
-        if (directory != null) {
-          DurableFiles.syncDirectory(directory);
-        }
-      }
-    } catch (IOException e) {
-      failed = e;
-    }
-    synchronized (this) {
-      syncing = false;
-      if (failed == null) {
-        named = true;
-        durable = Math.max(durable, target);
-      } else if (failure == null) {
-        failure = failed;
-      }
-      notifyAll();
-    }
-  }
-
-  private synchronized void awaitSync(long wanted) throws InterruptedIOException {
-    try {
-      while (syncing && durable < wanted && failure == null) {
-        wait();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while waiting for " + path);
     }
   }
 

@@ -15,13 +15,11 @@ import org.jspecify.annotations.Nullable;
  * The journal's entry for one local snapshot. The journal records which snapshots on this agent's
  * disk are complete, so that they can be found after a restart. The entry is stored in a small file
  * beside the snapshot's directory. The directory has its own list of files, which says who wrote
- * each file and gives its length and checksum. That list is made durable before the entry.
+ * each file and gives its length and checksum. That list is written before the entry.
  *
- * <p>The entry is written and synced before the task reports that its snapshot is durable locally.
- * Before the checkpoint ack is sent, the entry is rewritten to include the handle, which is the
- * snapshot's location in the blob store. The rewrite needs no sync, because it survives a kill of
- * the process without one. If a power loss destroys the entry, the snapshot is still in the blob
- * store.
+ * <p>The entry is written before the task reports that it has a local snapshot. Before the
+ * checkpoint ack is sent, the entry is rewritten to include the handle, which is the snapshot's
+ * location in the blob store. {@link CompletedSnapshots} syncs it later.
  *
  * <p>A small snapshot has no directory. It is stored with its entry in a file of {@link
  * SmallSnapshots}.

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,12 +30,15 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * snapshots/job-7/task-3/c31-a2/           the snapshot for checkpoint 31, taken by attempt 2
- * snapshots/job-7/task-3/c31-a2.journal    exists once the snapshot is complete and durable
+ * snapshots/job-7/task-3/c31-a2.journal    exists once the snapshot is complete
  * </pre>
  *
  * <p>Small snapshots are in files that several tasks share; see {@link SmallSnapshots}. A directory
  * without a journal file is left over from a crash, and is deleted when the agent starts. This
  * class is thread-safe.
+ *
+ * <p>What is recorded survives a kill of the process. Only {@link #sync} makes it survive a power
+ * loss.
  */
 public final class LocalSnapshots {
 
@@ -123,8 +127,8 @@ public final class LocalSnapshots {
   }
 
   /**
-   * Records durably that a snapshot is complete. A small snapshot that is still in memory is first
-   * written to the disk.
+   * Records that a snapshot is complete. A small snapshot that is still in memory is first written
+   * to the disk.
    */
   public void record(SnapshotId id, LocalSnapshot snapshot) throws IOException {
     if (!snapshot.isInMemory()) {
@@ -137,19 +141,18 @@ public final class LocalSnapshots {
     forget(before);
   }
 
-  /** Records durably that a snapshot is complete in its directory. */
+  /** Records that a snapshot is complete in its directory. */
   void record(SnapshotId id) throws IOException {
     JournalEntry entry = new JournalEntry(id, directoryOf(id), Optional.empty());
-    DurableFiles.write(journalOf(entry.directory()), entry.seal());
+    DurableFiles.replace(journalOf(entry.directory()), entry.seal());
     files.put(id, LocalFiles.ofSnapshot(entry.directory(), true));
     entries.put(id, entry);
   }
 
   /**
    * Records the handle of an uploaded snapshot, which is its location in the blob store. If this
-   * process is killed, the next one thus knows about the upload. The write is not synced, so a
-   * power loss may damage the entry. The local copy is then dropped, which is safe because the blob
-   * store has the snapshot. This method does nothing if the snapshot has been deleted.
+   * process is killed, the next one thus knows about the upload. This method does nothing if the
+   * snapshot has been deleted.
    */
   public void recordHandle(SnapshotId id, SnapshotHandle handle) throws IOException {
     JournalEntry entry = entries.get(id);
@@ -164,6 +167,30 @@ public final class LocalSnapshots {
       small.addHandle(id, entry.small(), handle);
     }
     entries.replace(id, entry, uploaded); // the snapshot may have been deleted by now
+  }
+
+  /**
+   * Makes the snapshots of a checkpoint and their journal entries durable.
+   *
+   * @throws java.nio.file.NoSuchFileException if they are deleted meanwhile
+   */
+  void sync(long jobId, long checkpointId) throws IOException {
+    Set<Path> journalsAndParents = new HashSet<>();
+    for (JournalEntry entry : entries.values()) {
+      if (entry.id().jobId() == jobId && entry.id().checkpointId() == checkpointId) {
+        SmallSnapshots.Place place = entry.small();
+        if (place == null) {
+          entry.snapshot().sync();
+        }
+        Path journal = place == null ? journalOf(entry.directory()) : place.path();
+        for (Path path = journal; path != null && path.startsWith(root); path = path.getParent()) {
+          journalsAndParents.add(path);
+        }
+      }
+    }
+    for (Path path : journalsAndParents) {
+      DurableFiles.sync(path);
+    }
   }
 
   /** Returns a task's snapshot for a checkpoint, if it is on this disk. */

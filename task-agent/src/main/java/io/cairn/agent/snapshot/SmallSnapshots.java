@@ -3,16 +3,13 @@ package io.cairn.agent.snapshot;
 import io.cairn.agent.OneLine;
 import io.cairn.protocol.v1.SnapshotHandle;
 import io.cairn.storage.snapshot.Bytes;
-import io.cairn.storage.snapshot.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,9 +38,8 @@ final class SmallSnapshots {
 
   private final Path root;
 
-  // These fields are guarded by this object's lock.
+  // This field is guarded by this object's lock.
   private final Map<Group, File> newest = new HashMap<>();
-  private final Set<Long> namedJobs = new HashSet<>();
 
   private record Group(long jobId, long attempt, long checkpointId) {
     static Group of(SnapshotId id) {
@@ -80,6 +76,10 @@ final class SmallSnapshots {
       this.length = length;
     }
 
+    Path path() {
+      return file.journal.path();
+    }
+
     /** Reads the snapshot. A small snapshot consists only of its file {@code task-state}. */
     Bytes read() throws IOException {
       byte[] bytes = file.journal.read(begin, length);
@@ -91,7 +91,7 @@ final class SmallSnapshots {
     this.root = root;
   }
 
-  /** Appends a snapshot, and waits until it is durable. */
+  /** Appends a snapshot. */
   Place add(SnapshotId id, Bytes operatorState) throws IOException {
     byte[] bytes = new SmallRecord(SmallRecord.Kind.SNAPSHOT, id, operatorState).encode();
     File file = acquire(id);
@@ -103,14 +103,11 @@ final class SmallSnapshots {
     }
   }
 
-  /**
-   * Appends the handle of an uploaded snapshot, which is its location in the blob store. The file
-   * is not synced. The handle survives a kill of the process, but may be lost in a power failure.
-   */
+  /** Appends the handle of an uploaded snapshot, which is its location in the blob store. */
   void addHandle(SnapshotId id, Place place, SnapshotHandle handle) throws IOException {
     Bytes bytes = Bytes.copyOf(handle.toByteArray());
     var unused =
-        place.file.journal.write(new SmallRecord(SmallRecord.Kind.HANDLE, id, bytes).encode());
+        place.file.journal.append(new SmallRecord(SmallRecord.Kind.HANDLE, id, bytes).encode());
   }
 
   /** Releases a snapshot that is no longer needed. */
@@ -124,10 +121,7 @@ final class SmallSnapshots {
     if (file == null || file.journal.hasFailed()) {
       Path job = root.resolve("job-" + id.jobId());
       Files.createDirectories(job);
-      if (!namedJobs.contains(id.jobId())) {
-        DurableFiles.syncDirectory(root);
-        namedJobs.add(id.jobId());
-      }
+
       int number = file == null ? 0 : file.number + 1;
       String name = "c" + id.checkpointId() + "-a" + id.attempt() + "." + number + ".journal";
       file = new File(group, number, new GroupJournal(job.resolve(name), 0));
@@ -142,10 +136,7 @@ final class SmallSnapshots {
       return;
     }
     newest.remove(file.group, file);
-    long job = file.group.jobId();
-    if (newest.keySet().stream().noneMatch(group -> group.jobId() == job)) {
-      namedJobs.remove(job); // otherwise the set would grow with every job
-    }
+
     try {
       file.journal.delete();
     } catch (IOException e) {

@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes over each snapshot once it is complete on this machine. The pipeline records the snapshot
- * in the local journal, and reports to the coordinators that it is durable on this disk. It then
- * uploads the snapshot and sends the checkpoint ack. A snapshot takes these forms, in this order:
+ * in the local journal, and reports to the coordinators that it is on this disk. It then uploads
+ * the snapshot and sends the checkpoint ack. A snapshot takes these forms, in this order:
  *
  * <ol>
  *   <li>{@link PendingSnapshot} is the state as it was at the barrier, while the task continues.
@@ -69,6 +69,7 @@ public final class SnapshotPipeline {
   private final KnownBases bases = new KnownBases();
   private final Announcements announcements = new Announcements();
   private final InheritedSnapshots inherited;
+  private final CompletedSnapshots completedSnapshots;
   private final Map<Long, JobView> views = new HashMap<>();
 
   /** The highest checkpoint that a view has mentioned, by job. */
@@ -99,6 +100,7 @@ public final class SnapshotPipeline {
     this.agentThread = agentThread;
     this.workers = workers;
     this.inherited = new InheritedSnapshots(local);
+    this.completedSnapshots = new CompletedSnapshots(local, workers);
   }
 
   /**
@@ -189,7 +191,10 @@ public final class SnapshotPipeline {
       dropJob(jobId);
       return;
     }
-    views.put(jobId, view);
+    JobView before = views.put(jobId, view);
+    if (before == null || before.getCompletedCheckpoint() != view.getCompletedCheckpoint()) {
+      completedSnapshots.completed(jobId, view.getCompletedCheckpoint());
+    }
     announcements.view(view, System.nanoTime());
     long highest = view.getSettledCheckpoint();
     for (RunningCheckpoint running : view.getRunningList()) {

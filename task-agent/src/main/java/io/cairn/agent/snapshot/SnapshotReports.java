@@ -7,7 +7,7 @@ import java.time.Duration;
 public interface SnapshotReports {
 
   /**
-   * Called when a snapshot is durable on this agent's disk and is recorded in the agent's journal
+   * Called when a snapshot is complete on this agent's disk and is recorded in the agent's journal
    * of local snapshots.
    */
   void local(SnapshotId id);

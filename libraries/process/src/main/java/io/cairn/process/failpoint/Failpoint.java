@@ -17,7 +17,8 @@ public enum Failpoint {
   /** On an agent, when a task has reached the barrier but has not taken its snapshot yet. */
   AFTER_BARRIER,
   /**
-   * On an agent, when a task's snapshot is durable on the local disk but has not been reported yet.
+   * On an agent, when a task's snapshot is complete on the local disk but has not been reported
+   * yet.
    */
   AFTER_LOCAL,
   /** On an agent, before the first byte of a snapshot is written to the blob store. */

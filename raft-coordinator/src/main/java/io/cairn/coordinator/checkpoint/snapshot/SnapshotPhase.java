@@ -6,7 +6,7 @@ import io.cairn.coordinator.checkpoint.value.Coded;
 public enum SnapshotPhase implements Coded {
   /** The task has received the barrier. */
   STARTED,
-  /** The snapshot is on the agent's disk, and the agent has durably recorded that it is there. */
+  /** The snapshot is on the agent's disk, and the agent has recorded that it is there. */
   LOCAL,
   /** The snapshot is durable in the blob store. */
   ACKED
