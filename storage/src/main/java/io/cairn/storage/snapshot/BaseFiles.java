@@ -70,10 +70,13 @@ final class BaseFiles {
         bytes.merge(block.segment(), (long) block.length(), Long::sum);
       }
     }
+    if (bytes.size() <= MAX_SEGMENTS) {
+      return Set.of();
+    }
     Set<String> abandoned = new HashSet<>();
     bytes.entrySet().stream()
         .sorted(Map.Entry.comparingByValue())
-        .limit(Math.max(0, bytes.size() - MAX_SEGMENTS))
+        .limit(bytes.size() - MAX_SEGMENTS)
         .forEach(entry -> abandoned.add(entry.getKey()));
     return abandoned;
   }

@@ -118,9 +118,12 @@ public final class LocalSnapshots {
    */
   public Path newDirectory(SnapshotId id) throws IOException {
     Path directory = directoryOf(id);
-    Directories.delete(directory);
+    // A task waits for this. Without the checks, the JDK would throw and catch two exceptions.
+    if (Files.exists(directory)) {
+      Directories.delete(directory);
+    }
     Path parent = directory.getParent();
-    if (parent != null) {
+    if (parent != null && !Files.isDirectory(parent)) {
       Files.createDirectories(parent);
     }
     return directory;

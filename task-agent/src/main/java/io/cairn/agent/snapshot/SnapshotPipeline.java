@@ -355,7 +355,11 @@ public final class SnapshotPipeline {
                 || running.getKind() == CheckpointKind.CHECKPOINT_KIND_RESCALE
                 || running.getKind() == CheckpointKind.CHECKPOINT_KIND_UPGRADE;
         upload.root = JobPaths.root(id.jobId(), running);
-        workers.execute(() -> uploadSoon(id, upload, running.getBaseCheckpoint()));
+        if (Failpoint.isAnyArmed()) {
+          workers.execute(() -> uploadSoon(id, upload, running.getBaseCheckpoint()));
+        } else {
+          upload(id, upload, running.getBaseCheckpoint());
+        }
         return;
       }
     }

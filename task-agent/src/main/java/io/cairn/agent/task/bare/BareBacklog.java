@@ -107,9 +107,14 @@ final class BareBacklog {
   }
 
   private static byte[] encode(List<ByteRange> messages) {
-    int size = messages.stream().mapToInt(one -> Integer.BYTES + one.length()).sum();
+    int size = 0;
+    for (ByteRange one : messages) {
+      size += Integer.BYTES + one.length();
+    }
     ByteBuffer out = ByteBuffer.allocate(Integer.BYTES + size).putInt(messages.size());
-    messages.forEach(one -> out.putInt(one.length()).put(one.array(), one.offset(), one.length()));
+    for (ByteRange one : messages) {
+      out.putInt(one.length()).put(one.array(), one.offset(), one.length());
+    }
     return out.array();
   }
 
