@@ -86,6 +86,11 @@ public final class UnalignedCommand implements Callable<Integer> {
   private List<String> backends = List.of("hashmap", "rocksdb");
 
   @Option(
+      names = "--zookeeper",
+      description = "Give Flink high availability too, with three servers of ZooKeeper.")
+  private boolean zooKeeper;
+
+  @Option(
       names = "--rounds",
       defaultValue = "3",
       description = "How often each engine is started and slowed down (${DEFAULT-VALUE}).")
@@ -124,6 +129,7 @@ public final class UnalignedCommand implements Callable<Integer> {
     report.setting("checkpoints before", warmup);
     report.setting("interval in ms", intervalMillis);
     report.setting("memory", MEMORY);
+    report.setting("Flink with ZooKeeper", zooKeeper);
     Map<String, List<Checkpoint>> ofFlink = new TreeMap<>();
     List<Checkpoint> ofCairn = new ArrayList<>();
     List<Double> untilLastAck = new ArrayList<>();
@@ -134,6 +140,9 @@ public final class UnalignedCommand implements Callable<Integer> {
           for (int round = 0; round < rounds; round++) {
             for (String backend : backends) {
               try (FlinkCluster flink = new FlinkCluster(backend, MEMORY, directory)) {
+                if (zooKeeper) {
+                  flink.startZooKeeper();
+                }
                 flink.submit(script);
                 ofFlink
                     .computeIfAbsent(backend.toUpperCase(Locale.ROOT), any -> new ArrayList<>())
