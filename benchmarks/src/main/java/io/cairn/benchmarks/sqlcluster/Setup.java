@@ -13,7 +13,7 @@ enum Setup {
   FLINK_HEAP("hashmap"),
   OLDER_HEAP("hashmap"),
 
-  /** A job on Cairn that names RocksDB, and so has copies . */
+  /** A job on Cairn that names RocksDB, and so has copies. */
   CAIRN_COPIES("rocksdb"),
   FLINK_ROCKSDB("rocksdb"),
   OLDER_COPIES("rocksdb"),

@@ -45,7 +45,10 @@ public final class SqlComparison {
   static final int LEAST_CHECKPOINTS = 2;
 
   /** A run of this duration has two checkpoints, unless the first takes very long. */
-  private static final double ENOUGH_MILLIS = 27_000;
+  private static final double ENOUGH_MILLIS = 32_000;
+
+  /** If a run of this duration lacks checkpoints, more events are unlikely to help. */
+  private static final double LONGEST_REPEATED_MILLIS = 90_000;
 
   private static final double LEAST_GROWTH = 1.25;
 
@@ -159,7 +162,7 @@ public final class SqlComparison {
         Directories.delete(directory);
         System.out.println(SqlResults.line(query, setup, run));
         if (run.checkpoints() < LEAST_CHECKPOINTS
-            && run.millis() < ENOUGH_MILLIS
+            && run.millis() < LONGEST_REPEATED_MILLIS
             && request.events() == null) {
           System.out.println(
               "      That run was too short; the query begins again with more events.");
