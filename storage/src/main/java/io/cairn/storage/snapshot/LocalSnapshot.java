@@ -116,7 +116,7 @@ public record LocalSnapshot(Path directory, List<SnapshotFile> files, Bytes cont
     DurableFiles.write(directory.resolve(LIST_FILE), SealedBytes.seal(MAGIC, this::writeBody));
   }
 
-  /** Writes the first file list of the directory. See {@link #sync}. */
+  /** Writes the file list into a directory that has none. {@link #sync} makes it durable. */
   public void writeListUnsynced() throws IOException {
     Files.write(directory.resolve(LIST_FILE), SealedBytes.seal(MAGIC, this::writeBody));
   }

@@ -37,7 +37,7 @@ final class CompletedSnapshots {
     this.workers = workers;
   }
 
-  /** Has the snapshots of a checkpoint synced soon, instead of older ones of the job. */
+  /** Queues the sync of a checkpoint's snapshots. It replaces a queued sync of the same job. */
   synchronized void completed(long jobId, long checkpointId) {
     unsyncedByJob.put(jobId, checkpointId);
     if (!syncing) {
@@ -60,7 +60,7 @@ final class CompletedSnapshots {
     try {
       local.sync(jobId, checkpointId);
     } catch (NoSuchFileException | ClosedByInterruptException e) {
-      // The snapshots are no longer needed, or the agent is stopping.
+      // The snapshots have been deleted, or the agent is stopping.
     } catch (IOException e) {
       log.warn(
           "the local snapshots of checkpoint {} of job {} may not survive a power loss: {}",

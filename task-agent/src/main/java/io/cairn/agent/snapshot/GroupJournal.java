@@ -22,7 +22,6 @@ final class GroupJournal {
   // These fields are guarded by this object's lock.
   private @Nullable RandomAccessFile file;
   private long end;
-
   private @Nullable IOException failure;
   private boolean deleted;
 

@@ -118,7 +118,7 @@ public final class LocalSnapshots {
    */
   public Path newDirectory(SnapshotId id) throws IOException {
     Path directory = directoryOf(id);
-    // A task waits for this. Without the checks, the JDK would throw and catch two exceptions.
+    // The checks save the task's thread two exceptions that would be thrown and caught inside.
     if (Files.exists(directory)) {
       Directories.delete(directory);
     }

@@ -121,7 +121,6 @@ final class SmallSnapshots {
     if (file == null || file.journal.hasFailed()) {
       Path job = root.resolve("job-" + id.jobId());
       Files.createDirectories(job);
-
       int number = file == null ? 0 : file.number + 1;
       String name = "c" + id.checkpointId() + "-a" + id.attempt() + "." + number + ".journal";
       file = new File(group, number, new GroupJournal(job.resolve(name), 0));
@@ -136,7 +135,6 @@ final class SmallSnapshots {
       return;
     }
     newest.remove(file.group, file);
-
     try {
       file.journal.delete();
     } catch (IOException e) {
