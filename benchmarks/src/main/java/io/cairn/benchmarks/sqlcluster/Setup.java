@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * this order, in which those that are compared are close to each other.
  */
 enum Setup {
-  /** A job on Cairn that names the heap backend, and so has objects. */
+  /** A job on Cairn that names the heap backend. SQL's own rows are copies there too. */
   CAIRN_HEAP("hashmap"),
   FLINK_HEAP("hashmap"),
   OLDER_HEAP("hashmap"),

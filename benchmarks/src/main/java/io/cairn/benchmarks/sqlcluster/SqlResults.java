@@ -68,11 +68,11 @@ final class SqlResults {
           Setup.FLINK_ROCKSDB);
       add(report, "copiesOverTunedRocksDb", null, Setup.CAIRN_COPIES, Setup.FLINK_TUNED);
       add(report, "heapOverFlinksHeap", Target.atLeast(0.95), Setup.CAIRN_HEAP, Setup.FLINK_HEAP);
-      add(report, "objectsOverCopies", Target.atLeast(1.1), Setup.CAIRN_HEAP, Setup.CAIRN_COPIES);
+      add(report, "heapOverCopies", null, Setup.CAIRN_HEAP, Setup.CAIRN_COPIES);
       add(report, "olderCopiesOverRocksDb", null, Setup.OLDER_COPIES, Setup.FLINK_ROCKSDB);
       add(report, "olderCopiesOverTunedRocksDb", null, Setup.OLDER_COPIES, Setup.FLINK_TUNED);
       add(report, "olderHeapOverFlinksHeap", null, Setup.OLDER_HEAP, Setup.FLINK_HEAP);
-      add(report, "olderObjectsOverCopies", null, Setup.OLDER_HEAP, Setup.OLDER_COPIES);
+      add(report, "olderHeapOverCopies", null, Setup.OLDER_HEAP, Setup.OLDER_COPIES);
     }
     int fewest =
         queries.values().stream()

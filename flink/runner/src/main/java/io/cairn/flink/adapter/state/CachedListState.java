@@ -27,8 +27,8 @@ final class CachedListState<K, N, E>
   private final Sizes ofElements;
   private final Sizes ofLists;
 
-  CachedListState(Parts<K, N, List<E>> parts, Caching caching) {
-    super(parts, caching);
+  CachedListState(Parts<K, N, List<E>> parts, ObjectCache cache) {
+    super(parts, cache);
     rows.skipReadCache();
     this.elements = ((ListSerializer<E>) serializer).getElementSerializer();
     this.ofElements = new Sizes(this, elements::deserialize);
@@ -174,9 +174,7 @@ final class CachedListState<K, N, E>
     }
     entry.isRead = true;
     entry.setPending();
-    if (isWatched) {
-      ofLists.used(entry);
-    }
+    ofLists.used(entry);
     return entry.list;
   }
 

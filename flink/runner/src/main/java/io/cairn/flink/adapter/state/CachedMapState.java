@@ -21,16 +21,16 @@ final class CachedMapState<K, N, U, V> extends CachedState<K, N, Map<U, V>, Cach
   final Sizes sizes;
   final RowMapState<K, N, U, V> ofRows;
 
-  /** Whether a map lacks a key if no row has the key's bytes. SQL relies on that with RocksDB. */
+  /** Whether a map lacks a key if no row has the key's bytes. */
   final boolean hasPlainKeys;
 
-  CachedMapState(Parts<K, N, Map<U, V>> parts, Caching caching) {
-    super(parts, caching);
+  CachedMapState(Parts<K, N, Map<U, V>> parts, ObjectCache cache) {
+    super(parts, cache);
     rows.skipReadCache();
     this.mapKeys = ((MapSerializer<U, V>) serializer).getKeySerializer();
     TypeSerializer<V> values = ((MapSerializer<U, V>) serializer).getValueSerializer();
-    this.hasPlainKeys = !isWatched || isPlain(mapKeys);
-    this.mayChangeUnseen = isWatched && !values.isImmutableType();
+    this.hasPlainKeys = isPlain(mapKeys);
+    this.mayChangeUnseen = !values.isImmutableType();
     this.ofRows = new RowMapState<>(parts);
     this.sizes = new Sizes(this, in -> Tuple2.of(mapKeys.deserialize(in), ofRows.deserialize(in)));
   }

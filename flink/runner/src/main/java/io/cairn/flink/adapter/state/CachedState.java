@@ -22,12 +22,6 @@ abstract class CachedState<K, N, V, E extends ObjectCache.Entry> extends RowStat
   final ObjectCache cache;
   final RowKey view = new RowKey();
 
-  /**
-   * Whether the operator may change an object from this state without saying so. Each object that
-   * it has seen must then be compared with its stored bytes.
-   */
-  final boolean isWatched;
-
   private final int salt = System.identityHashCode(this);
   private final boolean hasImmutableNamespaces;
   private @Nullable E last;
@@ -36,17 +30,10 @@ abstract class CachedState<K, N, V, E extends ObjectCache.Entry> extends RowStat
   private RowKey searched = view;
   private int searchedHash;
 
-  /**
-   * How a state is cached.
-   *
-   * @param announcesChanges whether the operator is known to store each object that it changes
-   */
-  record Caching(ObjectCache cache, boolean announcesChanges) {}
-
-  CachedState(Parts<K, N, V> parts, Caching caching) {
+  CachedState(Parts<K, N, V> parts, ObjectCache cache) {
     super(parts);
-    this.cache = caching.cache();
-    this.isWatched = !caching.announcesChanges();
+    this.cache = cache;
+
     this.hasImmutableNamespaces = parts.namespaces().isImmutableType();
   }
 
@@ -96,7 +83,7 @@ abstract class CachedState<K, N, V, E extends ObjectCache.Entry> extends RowStat
 
   /** Returns the heap of the copy of a row's value that an entry keeps, or will keep. */
   final long copyBytes(byte @Nullable [] stored, long size) {
-    return stored != null ? stored.length : isWatched ? size : 0;
+    return stored != null ? stored.length : size;
   }
 
   /** Lets go of an entry that leaves the cache, and of the buffers that it may have filled. */

@@ -12,10 +12,10 @@ final class CachedValueState<K, N, V> extends CachedState<K, N, V, CachedValueSt
   private final boolean mayChangeUnseen;
   private final @Nullable V defaultValue;
 
-  CachedValueState(Parts<K, N, V> parts, Caching caching, @Nullable V defaultValue) {
-    super(parts, caching);
+  CachedValueState(Parts<K, N, V> parts, ObjectCache cache, @Nullable V defaultValue) {
+    super(parts, cache);
     rows.skipReadCache();
-    this.mayChangeUnseen = isWatched && !serializer.isImmutableType();
+    this.mayChangeUnseen = !serializer.isImmutableType();
     this.defaultValue = defaultValue;
   }
 
@@ -25,30 +25,22 @@ final class CachedValueState<K, N, V> extends CachedState<K, N, V, CachedValueSt
     private boolean mayBeStored = true;
     private boolean isChanged;
 
-    /**
-     * Whether the operator has stored the same object again, which it may have changed. SQL's ranks
-     * do that for thousands of unchanged rows in each snapshot.
-     */
-    private boolean isStoredAgain;
-
     /** The row's value, if the object is likely to be compared with it. */
     private byte @Nullable [] stored;
 
     @Override
     void writeBack() throws IOException {
-      boolean isCompared = mayChangeUnseen || isStoredAgain;
-      if (object == null || !(isChanged || isCompared)) {
+      if (object == null || !(isChanged || mayChangeUnseen)) {
         return;
       }
       out.clear();
       serialize();
       if (isChanged || !isOutput(stored)) {
-        stored = isCompared ? out.getCopyOfBuffer() : null;
+        stored = mayChangeUnseen ? out.getCopyOfBuffer() : null;
         writeBackOutput(row(view));
         mayBeStored = true;
         isChanged = false;
       }
-      isStoredAgain = false;
       sizes.known(this, out.length());
     }
 
@@ -117,9 +109,8 @@ final class CachedValueState<K, N, V> extends CachedState<K, N, V, CachedValueSt
       return;
     }
     Value entry = entry();
-    boolean isSame = entry.object == object;
-    entry.isStoredAgain |= isSame;
-    entry.isChanged |= !isSame;
+    // SQL's ranks store unchanged objects again. The comparison of their bytes saves the write.
+    entry.isChanged |= entry.object != object || !mayChangeUnseen;
     entry.object = object;
     entry.used();
   }

@@ -16,7 +16,6 @@ import org.apache.flink.configuration.ReadableConfig;
 import org.apache.flink.runtime.jobgraph.OperatorID;
 import org.apache.flink.runtime.state.AbstractKeyedStateBackend;
 import org.apache.flink.runtime.state.StateBackend.KeyedStateBackendParameters;
-import org.apache.flink.streaming.api.operators.AbstractUdfStreamOperator;
 import org.apache.flink.streaming.api.operators.StreamOperator;
 import org.apache.flink.util.StateMigrationException;
 import org.apache.flink.util.StringUtils;
@@ -31,13 +30,7 @@ public final class KeyedBackends {
   public static final ConfigOption<Boolean> OBJECTS =
       ConfigOptions.key("cairn.state.objects").booleanType().noDefaultValue();
 
-  /** The package of the operators and functions of Flink's SQL. */
-  private static final String SQL = "org.apache.flink.table.runtime.";
-
-  /** The package of the operators that hand their state to a user's process table function. */
-  private static final String PROCESS_TABLE = SQL + "operators.process.";
-
-  private final Set<OperatorID> announcing = new HashSet<>();
+  private final Set<OperatorID> ofSql = new HashSet<>();
   private final RowStore store;
   private final PendingLimit pendingLimit;
   private final ReadableConfig settings;
@@ -57,19 +50,10 @@ public final class KeyedBackends {
             System::nanoTime);
   }
 
-  /**
-   * Looks at an operator before its backend is created. The operators of SQL also work with
-   * RocksDB, so they store each object that they change, and what they only read need not be
-   * watched. That does not hold for the state of the functions that they call; see {@link States}.
-   */
+  /** Looks at an operator before its backend is created; see {@link SqlStates}. */
   public void watch(StreamOperator<?> operator) {
-    Object code =
-        operator instanceof AbstractUdfStreamOperator<?, ?> wrapper
-            ? wrapper.getUserFunction()
-            : operator;
-    String name = code.getClass().getName();
-    if (name.startsWith(SQL) && !name.startsWith(PROCESS_TABLE)) {
-      announcing.add(operator.getOperatorID());
+    if (SqlStates.isSql(operator)) {
+      ofSql.add(operator.getOperatorID());
     }
   }
 
@@ -103,11 +87,11 @@ public final class KeyedBackends {
     SerializerUpgrade upgrade =
         new SerializerUpgrade(
             catalog, parameters.getOperatorIdentifier(), parameters.getTtlTimeProvider());
-    CachedState.Caching caching =
+    ObjectCache cache =
         settings.getOptional(OBJECTS).orElse(!catalog.expectsCopies())
-            ? new CachedState.Caching(
-                new ObjectCache(store.newHeapShare()), announcing.contains(operator))
+            ? new ObjectCache(store.newHeapShare())
             : null;
+    var caching = new RowKeyedBackend.Caching(cache, ofSql.contains(operator));
     RowKeyedBackend<K> backend =
         new RowKeyedBackend<>(parameters, settings, catalog, upgrade, caching, pendingLimit);
     backends.put(operator, backend);

@@ -66,7 +66,8 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
   private final StateCatalog catalog;
   private final SerializerUpgrade upgrade;
   private final KeyBuilder<K> keys;
-  private final CachedState.@Nullable Caching caching;
+  private final @Nullable ObjectCache cache;
+  private final boolean isSql;
   private final PendingLimit pendingLimit;
   private final HeapShare ofTimers;
   private final Map<String, Declared> declared = new LinkedHashMap<>();
@@ -77,19 +78,27 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
   /** A state or queue that the operator has declared, and the format that the catalog has. */
   private record Declared(RegisteredStateMetaInfoBase description, StateFormat recorded) {}
 
-  /** Creates a backend. Its values are copies if the caching is null. */
+  /**
+   * Says which states hold objects.
+   *
+   * @param cache null if all values are copies
+   * @param isSql whether {@link SqlStates} decides for each state
+   */
+  record Caching(@Nullable ObjectCache cache, boolean isSql) {}
+
   RowKeyedBackend(
       KeyedStateBackendParameters<K> parameters,
       ReadableConfig settings,
       StateCatalog catalog,
       SerializerUpgrade upgrade,
-      CachedState.@Nullable Caching caching,
+      Caching caching,
       PendingLimit pendingLimit)
       throws IOException, StateMigrationException {
     super(parameters, upgrade.keys(parameters.getKeySerializer()), settings);
     this.catalog = catalog;
     this.upgrade = upgrade;
-    this.caching = caching;
+    this.cache = caching.cache();
+    this.isSql = caching.isSql();
     this.pendingLimit = pendingLimit;
     this.ofTimers = catalog.newHeapShare();
     this.keys = new KeyBuilder<>(keySerializer, catalog);
@@ -135,7 +144,8 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
       sweep = new TtlSweep(catalog, name, format.layout(), values, ttlMillis, ttlTimeProvider);
     }
     var parts = new RowState.Parts<>(catalog.rows(name), keys, namespaces, values, sweep);
-    RowState<K, N, V> state = States.of(descriptor, parts, caching);
+    boolean hasCopies = isSql && !SqlStates.needsObjects(name, format);
+    RowState<K, N, V> state = States.of(descriptor, parts, hasCopies ? null : cache);
     if (sweep != null) {
       sweeps.put(state.owner(), sweep);
     }
@@ -160,8 +170,8 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
 
   private void withCache(ThrowingConsumer<ObjectCache, IOException> action) {
     try {
-      if (caching != null) {
-        action.accept(caching.cache());
+      if (cache != null) {
+        action.accept(cache);
       }
     } catch (IOException e) {
       throw new FlinkRuntimeException("cannot serialize a value of a state", e);
@@ -238,7 +248,7 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
   private void recordKeyFormat() throws IOException {
     KeyFormat format = KeyFormat.of(numberOfKeyGroups, keySerializer.snapshotConfiguration());
     if (!Arrays.equals(format.snapshot(), recordedKeySnapshot)) {
-      if (caching != null || !catalog.expectsCopies()) {
+      if (cache != null || !catalog.expectsCopies()) {
         catalog.allowObjects();
       }
       catalog.setKeyFormat(format);
@@ -378,7 +388,7 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
   /** Returns whether the backend keeps no object that it is given. */
   @Override
   public boolean isSafeToReuseKVState() {
-    return caching == null;
+    return cache == null;
   }
 
   /**
@@ -387,7 +397,7 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
    */
   @Override // since Flink 2
   public String getBackendTypeIdentifier() {
-    return caching == null
+    return cache == null
         ? StateBackendLoader.ROCKSDB_STATE_BACKEND_NAME
         : StateBackendLoader.HASHMAP_STATE_BACKEND_NAME;
   }

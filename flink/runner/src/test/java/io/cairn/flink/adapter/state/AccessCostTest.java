@@ -97,13 +97,13 @@ final class AccessCostTest {
   }
 
   /** Begins with an empty cache that has room for everything, and counts from 0. */
-  private CachedState.Caching newCache() {
+  private ObjectCache newCache() {
     cache = new ObjectCache(bytes -> 1 << 30);
     keys.setKey(0, 0);
     rowsRead = 0;
     SERIALIZED.set(0);
     DESERIALIZED.set(0);
-    return new CachedState.Caching(cache, false);
+    return cache;
   }
 
   private <U> CachedMapState<Integer, Integer, U, Counted> newMap(TypeSerializer<U> mapKeys) {

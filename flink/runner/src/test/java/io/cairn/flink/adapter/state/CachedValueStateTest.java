@@ -31,9 +31,7 @@ final class CachedValueStateTest {
     var values = IntPrimitiveArraySerializer.INSTANCE;
     CachedValueState<Integer, Integer, int[]> state =
         new CachedValueState<>(
-            new RowState.Parts<>(counted, keys, IntSerializer.INSTANCE, values, null),
-            new CachedState.Caching(cache, true),
-            null);
+            new RowState.Parts<>(counted, keys, IntSerializer.INSTANCE, values, null), cache, null);
     state.setCurrentNamespace(0);
     return state;
   }
@@ -49,12 +47,12 @@ final class CachedValueStateTest {
         state.update(object);
         cache.flush();
       }
-      assertEquals(2, writes); // Only the second write keeps a copy of the bytes.
+      assertEquals(1, writes);
 
       object[0] = 2;
       state.update(object);
       cache.flush();
-      assertEquals(3, writes);
+      assertEquals(2, writes);
 
       // The copy of the bytes must not outlive the row that it stands for.
       object = new int[] {3};
