@@ -177,7 +177,10 @@ public final class SqlComparison {
 
   private String settingsOf(Setup setup) {
     return Stream.of(
-            SETTINGS.stream(), setup.settings(), settings.entrySet().stream().map(String::valueOf))
+            SETTINGS.stream(),
+            setup.settings(),
+            sizes().settings(setup),
+            settings.entrySet().stream().map(String::valueOf))
         .flatMap(some -> some)
         .map(setting -> "SET '" + setting.replaceFirst("=", "' = '") + "';\n")
         .collect(Collectors.joining());

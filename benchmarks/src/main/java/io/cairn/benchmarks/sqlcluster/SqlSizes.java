@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The numbers of events and the memory of {@link SqlComparison}. The process that runs the tasks
@@ -40,6 +41,14 @@ enum SqlSizes {
       int onHeap = setup.isFlink() ? 0 : ROW_CACHE_MIB;
       return new SqlEngine.Memory(SMALL_HEAP_MIB + onHeap, SMALL_STATE_MIB - onHeap);
     }
+
+    /** Whole indexes do not fit into Flink's small cache, and would be read for most lookups. */
+    @Override
+    Stream<String> settings(Setup setup) {
+      return setup.isFlink()
+          ? Stream.of("state.backend." + setup.backend + ".memory.partitioned-index-filters=true")
+          : Stream.empty();
+    }
   };
 
   /** The queries whose state has most of the bids. */
@@ -67,6 +76,11 @@ enum SqlSizes {
   abstract SortedMap<Integer, Long> events();
 
   abstract SqlEngine.Memory memory(Setup setup, int query, long events);
+
+  /** Returns the settings that a setup needs at these sizes, each as {@code KEY=VALUE}. */
+  Stream<String> settings(Setup setup) {
+    return Stream.empty();
+  }
 
   private static SortedMap<Integer, Long> thousands(Map<Integer, Integer> counts) {
     SortedMap<Integer, Long> events = new TreeMap<>();
