@@ -125,8 +125,11 @@
     <!-- Side by side, as most tests wait most of the time. -->
     <cairn.test.forks>2</cairn.test.forks>
     <cairn.test.heap>512m</cairn.test.heap>
-    <!-- Short tests are over before the optimising compiler, or G1, pays for the time it takes. -->
-    <cairn.test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</cairn.test.compiler>
+    <!--
+      Short tests are over before the optimising compiler, or G1, pays for the time it takes. With the
+      default MetaspaceSize, loading classes alone would cause several full collections.
+    -->
+    <cairn.test.compiler>${cairn.test.jvm} -XX:+UseSerialGC -XX:MetaspaceSize=192m -XX:ReservedCodeCacheSize=200m</cairn.test.compiler>
     <cairn.test.args/>
     <!--
       Options of every JVM that a test starts through io.cairn.process.launch. Verifying bytecode takes
@@ -1296,7 +1299,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- The simulator's 2,000 seeds and its planted bugs, alone: mvn -P simulator verify -->
+      <!-- The simulator's seeds and its planted bugs, alone: mvn -P simulator verify -->
       <id>simulator</id>
       <properties>
         <groups>simulator</groups>

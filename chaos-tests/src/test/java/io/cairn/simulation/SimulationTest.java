@@ -4,12 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whole clusters in one thread and virtual time; see docs/internals/testing.md. */
 class SimulationTest {
+  /** The first 500 seeds are three times as many as the hardest planted bug needs. */
+  private static final long LEAST_SEEDS = Boolean.getBoolean("cairn.full") ? 20_000 : 500;
+
+  private static final long FURTHER_SEEDS = 100;
+
   @BeforeAll
   static void silence() {
     Simulate.silence();
@@ -25,15 +32,19 @@ class SimulationTest {
 
   @Test
   void everyInvariantHoldsForTheFirstSeeds() throws InterruptedException {
-    var unused = holding(50);
+    var unused = holding(0, 50);
   }
 
   @Test
   @Tag("simulator")
   void everyInvariantHoldsWhateverCoordinatorsAndAgentsAndTheStoreDo() throws InterruptedException {
-    long seeds = Boolean.getBoolean("cairn.full") ? 20_000 : 2_000;
-    assertEquals(
-        List.of(), Reached.missed(holding(seeds).counts()), "never reached in " + seeds + " seeds");
+    long seeds = LEAST_SEEDS;
+    Map<String, Integer> reached = new TreeMap<>(holding(0, seeds).counts());
+    for (; seeds < Reached.SEEDS && !Reached.missed(reached).isEmpty(); seeds += FURTHER_SEEDS) {
+      reached.putAll(holding(seeds, FURTHER_SEEDS).counts());
+    }
+    assertEquals(List.of(), Reached.missed(reached), "never reached in " + seeds + " seeds");
+    System.out.println(seeds + " seeds have reached everything.");
   }
 
   @Test
@@ -41,8 +52,8 @@ class SimulationTest {
     assertNull(Simulation.run(2679, false).violation());
   }
 
-  private static Simulate.Summary holding(long seeds) throws InterruptedException {
-    Simulate.Summary summary = Simulate.seeds(Simulate.FIRST_SEED, seeds);
+  private static Simulate.Summary holding(long skipped, long seeds) throws InterruptedException {
+    Simulate.Summary summary = Simulate.seeds(Simulate.FIRST_SEED + skipped, seeds);
     assertNull(
         summary.failed(),
         () -> summary.failed() == null ? "" : Simulate.describe(summary.failed()));
