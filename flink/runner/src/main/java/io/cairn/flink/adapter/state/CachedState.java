@@ -3,7 +3,6 @@ package io.cairn.flink.adapter.state;
 import io.cairn.api.bare.RowKey;
 import java.io.IOException;
 import java.util.Objects;
-import org.apache.flink.core.memory.DataOutputSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 abstract class CachedState<K, N, V, E extends ObjectCache.Entry> extends RowState<K, N, V> {
 
   static final byte[] NOTHING = {};
-
-  /** A larger buffer is dropped with an entry, because the cache does not count it. */
-  private static final int KEPT_BYTES = 32 << 10;
 
   final ObjectCache cache;
   final RowKey view = new RowKey();
@@ -90,7 +86,7 @@ abstract class CachedState<K, N, V, E extends ObjectCache.Entry> extends RowStat
   final void forget(ObjectCache.Entry entry) {
     last = last == entry ? null : last;
     releaseInput();
-    out = out.getSharedBuffer().length > KEPT_BYTES ? new DataOutputSerializer(USUAL_BYTES) : out;
+    releaseOutput();
   }
 
   /** Sets a row's value to the content of {@link #out}, past the cache of the table. */

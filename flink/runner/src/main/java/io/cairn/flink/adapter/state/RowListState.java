@@ -55,7 +55,9 @@ final class RowListState<K, N, E> extends RowState<K, N, List<E>>
   @Override
   public @Nullable List<E> getInternal() throws IOException {
     ByteRange stored = rows.get(row());
-    return stored == null ? null : read(input(stored), elements);
+    List<E> list = stored == null ? null : read(input(stored), elements);
+    releaseInput();
+    return list;
   }
 
   /** Deserializes a row's value. */

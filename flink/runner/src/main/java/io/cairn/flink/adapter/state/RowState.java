@@ -27,6 +27,9 @@ abstract class RowState<K, N, V> implements InternalKvState<K, N, V> {
   /** The first size of a buffer for a key or a value. */
   static final int USUAL_BYTES = 128;
 
+  /** No budget counts the output buffer, so a larger one is not kept. */
+  private static final int KEPT_BYTES = 32 << 10;
+
   final Rows rows;
   final KeyBuilder<K> keys;
   final TypeSerializer<V> serializer;
@@ -132,10 +135,19 @@ abstract class RowState<K, N, V> implements InternalKvState<K, N, V> {
     in.releaseArrays();
   }
 
+  /** Replaces {@link #out} if a large value has made it grow. */
+  final void releaseOutput() {
+    if (out.getSharedBuffer().length > KEPT_BYTES) {
+      out = new DataOutputSerializer(USUAL_BYTES);
+    }
+  }
+
   /** Returns the value of the current row, or null if there is no such row. */
   @Nullable V read() throws IOException {
     ByteRange stored = rows.get(row());
-    return stored == null ? null : serializer.deserialize(input(stored));
+    V value = stored == null ? null : serializer.deserialize(input(stored));
+    releaseInput();
+    return value;
   }
 
   /** Sets the value of the current row. */
@@ -148,12 +160,14 @@ abstract class RowState<K, N, V> implements InternalKvState<K, N, V> {
   /** Sets a row's value to the content of {@link #out}. */
   final void putOutput(RowKey row) throws IOException {
     rows.put(row, out.getSharedBuffer(), 0, out.length());
+    releaseOutput();
     written();
   }
 
   /** Appends the content of {@link #out} to a row's value. */
   final void appendOutput(RowKey row) throws IOException {
     rows.append(row, out.getSharedBuffer(), 0, out.length());
+    releaseOutput();
     written();
   }
 

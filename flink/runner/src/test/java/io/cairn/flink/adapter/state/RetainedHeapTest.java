@@ -38,6 +38,9 @@ final class RetainedHeapTest {
   private static final int PHASES = 4;
   private static final int MAX_CALLS = 4_000;
 
+  /** This seed always runs. Its copies are larger than the budget, so no buffer may keep one. */
+  private static final int SEED_WITH_LARGE_COPIES = 100;
+
   /** The heap is measured after adding this much, and at the end of each phase. */
   private static final int MEASURED_BYTES = BUDGET_BYTES;
 
@@ -53,7 +56,8 @@ final class RetainedHeapTest {
   static IntStream seeds() {
     int first = Integer.getInteger("cairn.seed", 1);
     int usual = Boolean.getBoolean("cairn.full") ? 500 : 3;
-    return IntStream.range(first, first + Integer.getInteger("cairn.seeds", usual));
+    IntStream chosen = IntStream.range(first, first + Integer.getInteger("cairn.seeds", usual));
+    return IntStream.concat(IntStream.of(SEED_WITH_LARGE_COPIES), chosen).distinct();
   }
 
   @ParameterizedTest(name = "seed {0}")
