@@ -29,7 +29,6 @@ abstract class CachedState<K, N, V, E extends ObjectCache.Entry> extends RowStat
   CachedState(Parts<K, N, V> parts, ObjectCache cache) {
     super(parts);
     this.cache = cache;
-
     this.hasImmutableNamespaces = parts.namespaces().isImmutableType();
   }
 

@@ -27,7 +27,7 @@ abstract class RowState<K, N, V> implements InternalKvState<K, N, V> {
   /** The first size of a buffer for a key or a value. */
   static final int USUAL_BYTES = 128;
 
-  /** No budget counts the output buffer, so a larger one is not kept. */
+  /** The largest output buffer that is kept, because no memory budget counts that buffer. */
   private static final int KEPT_BYTES = 32 << 10;
 
   final Rows rows;
