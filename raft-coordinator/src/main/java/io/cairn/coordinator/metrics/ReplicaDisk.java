@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
@@ -62,8 +63,9 @@ record ReplicaDisk(long logBytes, long snapshotIndex, long snapshotBytes, long s
     }
   }
 
+  /** Lists each directory itself, because {@link Files#walk} fails as a whole on a deleted file. */
   private static long bytesBelow(Path directory) {
-    try (Stream<Path> files = Files.walk(directory)) {
+    try (Stream<Path> files = Files.list(directory)) {
       return files.mapToLong(ReplicaDisk::bytesOf).sum();
     } catch (IOException | UncheckedIOException gone) {
       return 0;
@@ -72,7 +74,9 @@ record ReplicaDisk(long logBytes, long snapshotIndex, long snapshotBytes, long s
 
   private static long bytesOf(Path file) {
     try {
-      return Files.isRegularFile(file) ? Files.size(file) : 0;
+      return Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)
+          ? bytesBelow(file)
+          : Files.size(file);
     } catch (IOException gone) {
       return 0;
     }
