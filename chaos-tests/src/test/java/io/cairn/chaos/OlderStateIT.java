@@ -75,12 +75,12 @@ class OlderStateIT {
 
   private static Path stopWithSavepoint(FlightDelaysRun run) throws Exception {
     run.job().stopWithSavepoint("older");
-    try (Stream<Path> found =
-        Files.find(
-            run.cluster().directory(),
-            Integer.MAX_VALUE,
-            (path, any) -> path.toString().matches(".*/savepoints/older-\\d+"))) {
-      return found.findAny().orElseThrow();
+    Path job = run.cluster().directory().resolve("store/jobs/" + run.job().id());
+    try (Stream<Path> savepoints = Files.list(job.resolve("savepoints"))) {
+      return savepoints
+          .filter(path -> path.toString().matches(".*/older-\\d+"))
+          .findAny()
+          .orElseThrow();
     }
   }
 

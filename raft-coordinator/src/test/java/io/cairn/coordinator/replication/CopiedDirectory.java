@@ -47,11 +47,22 @@ public final class CopiedDirectory {
     }
   }
 
-  /** All files below, in order of their names. */
+  /**
+   * Returns the directory and all files below it, in the order of their names. {@link Files#walk}
+   * would fail if a running replica deleted a file between its listing and the reading of its type.
+   */
   public static List<Path> files(Path directory) throws IOException {
-    try (Stream<Path> found = Files.walk(directory)) {
-      return found.sorted().toList();
+    List<Path> found = new ArrayList<>(List.of(directory));
+    if (Files.isDirectory(directory)) {
+      try (Stream<Path> entries = Files.list(directory)) {
+        for (Path entry : entries.sorted().toList()) {
+          found.addAll(files(entry));
+        }
+      } catch (NoSuchFileException deletedMeanwhile) {
+        return List.of();
+      }
     }
+    return found;
   }
 
   /** Deletes a directory with all in it. */

@@ -14,10 +14,12 @@ import io.cairn.flink.FlinkProgram;
 import io.cairn.flink.exact.Lines;
 import io.cairn.localcluster.JobHandle;
 import io.cairn.nexmark.CommittedRows;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -130,13 +132,26 @@ class FlinkCommandsIT {
   }
 
   private static void assertInNoLog(String secret) throws IOException {
-    try (Stream<Path> files = Files.walk(cluster.processes().directory())) {
-      List<Path> logs = files.filter(file -> file.toString().endsWith(".log")).toList();
-      assertTrue(logs.contains(cluster.processes().log("a1")), logs::toString);
-      for (Path log : logs) {
+    List<Path> logs =
+        filesBelow(cluster.processes().directory().toFile())
+            .filter(file -> file.toString().endsWith(".log"))
+            .toList();
+    assertTrue(logs.contains(cluster.processes().log("a1")), logs::toString);
+    for (Path log : logs) {
+      try {
         assertFalse(Files.readString(log, ISO_8859_1).contains(secret), log::toString);
+      } catch (NoSuchFileException deletedMeanwhile) {
+        // RocksDB has flushed this write-ahead log.
       }
     }
+  }
+
+  /** Unlike {@link Files#walk}, this does not fail if the cluster deletes a file meanwhile. */
+  private static Stream<Path> filesBelow(File file) {
+    File[] entries = file.listFiles();
+    return entries == null
+        ? Stream.of(file.toPath())
+        : Stream.of(entries).flatMap(FlinkCommandsIT::filesBelow);
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.replication.AppliedListener;
 import io.cairn.coordinator.replication.Await;
+import io.cairn.coordinator.replication.CopiedDirectory;
 import io.cairn.coordinator.replication.LeadershipListener;
 import io.cairn.coordinator.replication.NotLeaderException;
 import io.cairn.coordinator.replication.ReplicaStartException;
@@ -26,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -229,12 +229,10 @@ class JraftReplicatedStateTest {
   }
 
   private Path find(String name) throws Exception {
-    try (Stream<Path> files = Files.walk(root.resolve("c1"))) {
-      return files
-          .filter(file -> file.getFileName().toString().equals(name))
-          .findFirst()
-          .orElseThrow();
-    }
+    return CopiedDirectory.files(root.resolve("c1")).stream()
+        .filter(file -> file.endsWith(name))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static void damage(Path file) throws Exception {

@@ -26,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -109,8 +108,8 @@ class RebuiltReplicaTest {
       register(cluster, 0, 50);
       dropOldEntries(cluster, 50);
       String leader = cluster.awaitLeader();
-      try (Stream<Path> files = Files.walk(root.resolve(leader).resolve("snapshot"))) {
-        for (Path file : files.filter(each -> each.endsWith(SnapshotFiles.FILE)).toList()) {
+      for (Path file : CopiedDirectory.files(root.resolve(leader).resolve("snapshot"))) {
+        if (file.endsWith(SnapshotFiles.FILE)) {
           Files.delete(file);
         }
       }
