@@ -69,7 +69,7 @@ final class Composites {
             boolean emptyText =
                 JsonText.isBlank(given) && !allowsNull.getAsBoolean() && mayBeBlank(forms.get(i));
             nulls.set(i, given.isNull() && !emptyText);
-            if (nulls.get(i) && !allowsNull.getAsBoolean()) {
+            if (nulls.get(i) && !allowsNull.getAsBoolean() && !JsonText.isStoredNull(given)) {
               throw new BadValueException(
                       "it is empty; if the job's record may hold null there, add --allow-null")
                   .within(names.get(i));

@@ -42,7 +42,36 @@ public final class JsonText {
     private static final long serialVersionUID = 1L;
   }
 
+  private static final JsonNode STORED_NULL = new StoredNull();
+
+  private static final class StoredNull extends NullNode {
+    private static final long serialVersionUID = 1L;
+  }
+
   private JsonText() {}
+
+  /**
+   * Returns a copy of a value that the job has stored. {@link ValueCodec#encodeWithoutNulls}
+   * accepts the nulls of that copy, because the job can read what it has written.
+   */
+  public static JsonNode withStoredNulls(JsonNode value) {
+    if (value.isObject()) {
+      ObjectNode copy = JsonNodeFactory.instance.objectNode();
+      value
+          .properties()
+          .forEach(field -> copy.set(field.getKey(), withStoredNulls(field.getValue())));
+      return copy;
+    } else if (value.isArray()) {
+      ArrayNode copy = JsonNodeFactory.instance.arrayNode();
+      value.forEach(element -> copy.add(withStoredNulls(element)));
+      return copy;
+    }
+    return value.isNull() ? STORED_NULL : value;
+  }
+
+  static boolean isStoredNull(JsonNode value) {
+    return value instanceof StoredNull;
+  }
 
   /** Returns whether a value is {@link #BLANK}. */
   public static boolean isBlank(JsonNode value) {

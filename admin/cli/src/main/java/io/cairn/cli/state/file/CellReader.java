@@ -31,9 +31,6 @@ public final class CellReader {
   private final FileKind kind;
   private final ReadOptions options;
 
-  /** Whether the last {@link #overlay} may have put a null where the stored value has none. */
-  private boolean addsNull;
-
   /** Creates a reader for the cells of a file of this kind. */
   public CellReader(FileKind kind, ReadOptions options) {
     this.kind = kind;
@@ -182,15 +179,12 @@ public final class CellReader {
   }
 
   private byte[] complete(ValueCodec codec, JsonNode cell, JsonNode old, boolean inherits) {
-    addsNull = false;
-    JsonNode whole = overlay(codec.shape(), cell, old, inherits);
+    JsonNode whole = overlay(codec.shape(), cell, JsonText.withStoredNulls(old), inherits);
     try {
       return encode(codec, whole);
     } catch (BadValueException e) {
       String pointer = "/" + e.path().replace('.', '/');
-      if (!addsNull && whole.at(pointer).isNull() && old.at(pointer).isNull()) {
-        return codec.encode(whole); // The job itself has stored this null.
-      } else if (whole.at(pointer).isMissingNode() && "it is missing".equals(e.getMessage())) {
+      if (whole.at(pointer).isMissingNode() && "it is missing".equals(e.getMessage())) {
         throw new BadValueException("it is missing, and there is no stored value to keep")
             .within(e.path());
       }
@@ -207,9 +201,12 @@ public final class CellReader {
     if (!(shape instanceof Shape.Struct struct) || !fields.isObject()) {
       if (!isEqual(cell, old)) {
         refuseRounded(shape, cell);
-        addsNull |= !(shape instanceof Shape.Scalar) || cell.isNull();
+        return cell;
       }
-      return cell;
+      // With --as-written, an empty cell replaces a stored null by the empty text where it can.
+      boolean emptyText =
+          JsonText.isBlank(cell) && (shape == Shape.Scalar.STRING || shape instanceof Shape.Struct);
+      return old.isContainerNode() || (old.isNull() && !emptyText) ? old : cell;
     } else if (old.isNull() && hasBlank(cell) && showsAsBlank(cell)) {
       return old;
     }
