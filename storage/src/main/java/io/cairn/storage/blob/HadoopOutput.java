@@ -1,6 +1,7 @@
 package io.cairn.storage.blob;
 
 import java.io.IOException;
+import java.nio.BufferOverflowException;
 import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
@@ -34,9 +35,20 @@ final class HadoopOutput extends BlobOutput {
       out.write(bytes, offset, length);
     } catch (IOException e) {
       throw failed(e);
+    } catch (BufferOverflowException e) {
+      throw failed(broken(e));
     } finally {
       waits(false);
     }
+  }
+
+  /**
+   * HDFS's client keeps a full packet that a failed write could not queue. The next call, even
+   * {@code close}, overflows that packet. An unchecked exception would end all retries of an
+   * upload.
+   */
+  private IOException broken(BufferOverflowException overflow) {
+    return new IOException("an earlier write to " + file + " has failed", overflow);
   }
 
   private void waits(boolean inside) {
@@ -49,6 +61,8 @@ final class HadoopOutput extends BlobOutput {
     waits(true);
     try {
       out.close();
+    } catch (BufferOverflowException e) {
+      throw broken(e);
     } finally {
       if (watched != null) {
         watched.end().run();
@@ -126,7 +140,7 @@ final class HadoopOutput extends BlobOutput {
     delete();
     try {
       closeStream();
-    } catch (IOException e) {
+    } catch (IOException | RuntimeException e) {
       // This is expected, because the file is gone. Closing only frees the client's resources.
       return;
     }
