@@ -234,7 +234,11 @@ final class HadoopBlobStore implements BlobStore {
 
   @Override
   public boolean exists(String path) throws IOException {
-    return fileSystem.exists(resolve(path));
+    try {
+      return fileSystem.exists(resolve(path));
+    } catch (IOException e) {
+      throw HadoopFailures.translated(e, path, path);
+    }
   }
 
   @Override
@@ -274,6 +278,8 @@ final class HadoopBlobStore implements BlobStore {
       statuses = fileSystem.listStatus(path);
     } catch (FileNotFoundException e) {
       return List.of();
+    } catch (IOException e) {
+      throw HadoopFailures.translated(e, path.toString(), path.toString());
     }
     String prefix = directory.isEmpty() ? "" : directory + "/";
     List<BlobInfo> entries = new ArrayList<>(statuses.length);

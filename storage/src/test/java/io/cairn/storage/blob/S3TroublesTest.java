@@ -93,6 +93,15 @@ class S3TroublesTest {
     assertEquals(BlobRefusedException.class, denied.getClass());
   }
 
+  /** A sink begins a retry with such a request, and counts only refusals in a row. */
+  @Test
+  void aDeniedLookupOrListingIsARefusalToo() {
+    s3.faults(request -> Fault.refusal(403, "AccessDenied"));
+
+    assertThrows(BlobRefusedException.class, () -> store.exists("d/f"));
+    assertThrows(BlobRefusedException.class, () -> store.list("d"));
+  }
+
   @Test
   void anArchivedObjectIsNamedWhenItIsRead() throws IOException {
     s3.faults(
