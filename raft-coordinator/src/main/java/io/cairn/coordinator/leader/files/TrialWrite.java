@@ -1,8 +1,8 @@
 package io.cairn.coordinator.leader.files;
 
 import io.cairn.storage.blob.BlobOutput;
-import io.cairn.storage.blob.BlobRefusedException;
 import io.cairn.storage.blob.BlobStore;
+import io.cairn.storage.blob.StoreTrouble;
 import java.io.IOException;
 import java.util.UUID;
 
@@ -21,8 +21,11 @@ public final class TrialWrite {
     }
     try {
       store.delete(path);
-    } catch (BlobRefusedException refused) {
-      // Checkpoints complete without deletions, and refused ones have an alarm of their own.
+    } catch (IOException e) {
+      // Checkpoints complete without deletions, and denied ones have an alarm of their own.
+      if (!StoreTrouble.isDenial(e)) {
+        throw e;
+      }
     }
   }
 }
