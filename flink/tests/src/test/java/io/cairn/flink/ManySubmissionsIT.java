@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ManySubmissionsIT {
   private static final int SUBMISSIONS = Integer.getInteger("cairn.test.submissions", 50);
   private static final Pattern LOADERS =
-      Pattern.compile("\\d+: +(\\d+) +\\d+ +io\\.cairn\\.agent\\.app\\.JobClassLoader\\s");
+      Pattern.compile("\\d+: +(\\d+) +\\d+ +io\\.cairn\\.agent\\.\\w+\\.JobClassLoader\\s");
   private static final Pattern THREAD = Pattern.compile("(?m)^\"(.*)\" #\\d+");
 
   /** The threads that the agent and the JVM start when they first need them, in bounded pools. */
