@@ -80,11 +80,15 @@ class DatabaseTest {
   }
 
   private static Job counting(Supplier<Sink<Count>> sink, int records) {
+    return counting(sink, records, 10);
+  }
+
+  private static Job counting(Supplier<Sink<Count>> sink, int records, int words) {
     return (job, arguments) ->
         job.source(
                 "numbers",
                 1,
-                () -> new GeneratorSource<>(n -> new Count("word " + n % 10, n), records, 0),
+                () -> new GeneratorSource<>(n -> new Count("word " + n % words, n), records, 0),
                 Serializers.records(Count.class))
             .sink("out", 1, sink);
   }
@@ -124,11 +128,13 @@ class DatabaseTest {
   @Test
   void writesOverRowsExactlyOnce() throws Exception {
     Job job =
-        (define, arguments) ->
-            counting(
-                    Database.at(arguments.text("database")).upsert(Count.class, "words", "word"),
-                    500)
-                .define(define, arguments);
+        (define, arguments) -> {
+          counting(
+                  Database.at(arguments.text("database")).upsert(Count.class, "words", "word"), 500)
+              .define(define, arguments);
+          // With several sources, the last row of a word would be left to chance.
+          define.keepParallelism("numbers");
+        };
     String select = "select word, times from words order by word";
 
     JobTrial.of(job)
@@ -149,12 +155,15 @@ class DatabaseTest {
   void aTrialWritesToTablesOfItsOwnAndLeavesNone() throws Exception {
     String url = emptyWords("trial");
     execute(url, "insert into words values ('mine', 1)");
+    // The trial rescales the job. If its tasks then shared words, they would lock the same rows in
+    // different orders, and H2 ends such a wait only by a timeout.
     Job job =
         (define, arguments) ->
-            counting(Database.at(url).upsert(Count.class, arguments.text("table"), "word"), 100)
+            counting(
+                    Database.at(url).upsert(Count.class, arguments.text("table"), "word"), 100, 100)
                 .define(define, arguments);
 
-    assertEquals(10, JobTrial.of(job).outputLike("table", "words").runs(1).check().records());
+    assertEquals(100, JobTrial.of(job).outputLike("table", "words").runs(1).check().records());
     assertFailsWith(
         "the argument must name the topic or table",
         () -> JobTrial.of(job).set("table", "words").outputLike("other", "words").check());
