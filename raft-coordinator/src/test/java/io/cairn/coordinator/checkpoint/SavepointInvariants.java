@@ -169,7 +169,9 @@ final class SavepointInvariants {
     }
     if (now.kind() == CheckpointKind.SAVEPOINT && now.status() == CheckpointStatus.COMPLETED) {
       require(old.newestCompleted().equals(job.newestCompleted()), "a savepoint is progress");
-      require(old.budget().equals(job.budget()), "a savepoint is progress");
+      // A waiting upgrade can switch versions after any event, which renews the restart budget.
+      boolean switched = old.versions().pending() != null && job.versions().starting() != null;
+      require(switched || old.budget().equals(job.budget()), "a savepoint renewed the budget");
       for (CheckpointState other : old.checkpoints().values()) {
         require(
             other.id().equals(now.id())
