@@ -228,7 +228,8 @@ class LongSlidingWindowsTest {
 
   @Test
   void randomInputGivesTheResultsOfAPlainComputationInTheSameOrder() throws Exception {
-    for (long seed = 1; seed <= (Boolean.getBoolean("cairn.full") ? 100 : 8); seed++) {
+    long first = Long.getLong("cairn.firstSeed", 1);
+    for (long seed = first; seed < first + (Boolean.getBoolean("cairn.full") ? 100 : 8); seed++) {
       walk(seed);
     }
   }

@@ -147,7 +147,8 @@ class WindowOperatorTest {
 
   @Test
   void failuresAndRescalesChangeNothing() throws Exception {
-    for (long seed = 1; seed <= (Boolean.getBoolean("cairn.full") ? 20 : 1); seed++) {
+    long first = Long.getLong("cairn.firstSeed", 1);
+    for (long seed = first; seed < first + (Boolean.getBoolean("cairn.full") ? 20 : 1); seed++) {
       Random random = new Random(seed);
       TreeMap<String, Long> expected = new TreeMap<>();
       List<Long> since = new ArrayList<>();

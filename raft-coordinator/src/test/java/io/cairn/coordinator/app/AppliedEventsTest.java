@@ -32,7 +32,8 @@ class AppliedEventsTest {
 
   @Test
   void aBatchTellsWhatItsEventsTellAlone() {
-    for (long seed = 1; seed <= SEEDS; seed++) {
+    long first = Long.getLong("cairn.firstSeed", 1);
+    for (long seed = first; seed < first + SEEDS; seed++) {
       List<Event> events = Walk.events(seed, 1_500);
       AppliedEventsTest alone = new AppliedEventsTest();
       AppliedEventsTest together = new AppliedEventsTest();

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 class RandomWalkTest {
   private static final int SEEDS = Boolean.getBoolean("cairn.full") ? 3_000 : 300;
   private static final int EVENTS = 2_000;
+  private static final long FIRST_SEED = Long.getLong("cairn.firstSeed", 1);
 
   @Test
   void everyInvariantHoldsForTheFirstSeeds() {
@@ -44,7 +45,7 @@ class RandomWalkTest {
       Walk.run(StateMachine::apply, only, EVENTS, log);
       return;
     }
-    long skipped = Long.getLong("cairn.firstSeed", 1) - 1;
+    long skipped = FIRST_SEED - 1;
     System.out.println(
         "random walk over "
             + SEEDS
@@ -74,6 +75,11 @@ class RandomWalkTest {
   @Test
   @Tag("simulator")
   void everyInvariantHoldsAtTheNewestFormatLevelWithProbationsAndRollbacks() {
+    Long only = Long.getLong("cairn.seed");
+    if (only != null) {
+      walkAtNewestLevel(StateMachine::apply, only);
+      return;
+    }
     Set<Class<?>> accepted = new HashSet<>();
     Apply noting =
         (state, batch) -> {
@@ -83,8 +89,8 @@ class RandomWalkTest {
           }
           return step;
         };
-    for (long seed = 1; seed <= SEEDS / 6; seed++) {
-      Walk.run(noting, new RandomEvents(seed).atNewestLevel(), seed, EVENTS, new TransitionLog());
+    for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS / 6; seed++) {
+      walkAtNewestLevel(noting, seed);
     }
     Set<Class<?>> missing = new HashSet<>(Set.of(VersionEvent.class.getPermittedSubclasses()));
     missing.addAll(
@@ -95,6 +101,10 @@ class RandomWalkTest {
     missing.addAll(Set.of(HealthEvent.class.getPermittedSubclasses()));
     missing.removeAll(accepted);
     assertEquals(Set.of(), missing, "events that were never accepted");
+  }
+
+  private static void walkAtNewestLevel(Apply machine, long seed) {
+    Walk.run(machine, new RandomEvents(seed).atNewestLevel(), seed, EVENTS, new TransitionLog());
   }
 
   @Test

@@ -174,7 +174,8 @@ final class SuspectsTest {
 
   @Test
   void amongManyJobsOnScarceSlotsOnlyTheKillerIsHeld() {
-    for (long seed = 1; seed <= (Boolean.getBoolean("cairn.full") ? 100 : 20); seed++) {
+    long first = Long.getLong("cairn.firstSeed", 1);
+    for (long seed = first; seed < first + (Boolean.getBoolean("cairn.full") ? 100 : 20); seed++) {
       Random random = new Random(seed);
       int agents = 1 + random.nextInt(4);
       int jobs = 2 + random.nextInt(5);

@@ -237,8 +237,8 @@ class FileTailTest {
   }
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(
-        Long.getLong("cairn.first", 1), Boolean.getBoolean("cairn.full") ? 200 : 20);
+    long first = Long.getLong("cairn.firstSeed", 1);
+    return LongStream.range(first, first + (Boolean.getBoolean("cairn.full") ? 200 : 20));
   }
 
   @ParameterizedTest

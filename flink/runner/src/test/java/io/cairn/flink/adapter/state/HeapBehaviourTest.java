@@ -174,14 +174,15 @@ final class HeapBehaviourTest {
   @ParameterizedTest
   @ValueSource(longs = {0, 20_000, 100_000_000})
   void randomCallsSeeTheSameAsOnFlinksHeap(long cacheBytes) throws Exception {
-    for (int seed = 1; seed <= SEEDS; seed++) {
+    long first = Long.getLong("cairn.firstSeed", 1);
+    for (long seed = first; seed < first + SEEDS; seed++) {
       try (Stores stores = new Stores(Stores.Snapshots.USUAL, cacheBytes)) {
         compare(stores, seed);
       }
     }
   }
 
-  private static void compare(Stores stores, int seed) throws Exception {
+  private static void compare(Stores stores, long seed) throws Exception {
     KeyGroupRange all = KeyGroupRange.of(0, Stores.KEY_GROUPS - 1);
     KeyedStateBackend<String> heap =
         new HashMapStateBackend()

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.apache.flink.api.common.typeutils.base.StringSerializer;
 import org.apache.flink.configuration.CheckpointingOptions;
 import org.apache.flink.configuration.Configuration;
@@ -53,16 +53,16 @@ final class RetainedHeapTest {
   private long mostBytes;
   private final Map<Kind, Set<Integer>> usedKeys = new TreeMap<>();
 
-  static IntStream seeds() {
-    int first = Integer.getInteger("cairn.seed", 1);
+  static LongStream seeds() {
+    long first = Long.getLong("cairn.seed", Long.getLong("cairn.firstSeed", 1));
     int usual = Boolean.getBoolean("cairn.full") ? 500 : 3;
-    IntStream chosen = IntStream.range(first, first + Integer.getInteger("cairn.seeds", usual));
-    return IntStream.concat(IntStream.of(SEED_WITH_LARGE_COPIES), chosen).distinct();
+    LongStream chosen = LongStream.range(first, first + Integer.getInteger("cairn.seeds", usual));
+    return LongStream.concat(LongStream.of(SEED_WITH_LARGE_COPIES), chosen).distinct();
   }
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void aRandomProgramHasFlinksResultsAndStaysWithinItsBudget(int seed) throws Exception {
+  void aRandomProgramHasFlinksResultsAndStaysWithinItsBudget(long seed) throws Exception {
     try (Stores own = new Stores(Stores.Snapshots.USUAL, BUDGET_BYTES)) {
       Random random = new Random(new SplittableRandom(seed).nextLong());
       open(own, random);
