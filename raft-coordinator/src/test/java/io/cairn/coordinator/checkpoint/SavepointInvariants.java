@@ -171,7 +171,7 @@ final class SavepointInvariants {
       require(old.newestCompleted().equals(job.newestCompleted()), "a savepoint is progress");
       // A waiting upgrade can switch versions after any event, which renews the restart budget.
       boolean switched = old.versions().pending() != null && job.versions().starting() != null;
-      require(switched || old.budget().equals(job.budget()), "a savepoint renewed the budget");
+      require(switched || old.budget().equals(job.budget()), "a savepoint is progress");
       for (CheckpointState other : old.checkpoints().values()) {
         require(
             other.id().equals(now.id())
