@@ -13,6 +13,11 @@
   <name>Cairn: chaos-tests</name>
   <description>Simulator, fault harness with processes and containers, checkers.</description>
 
+  <properties>
+    <!-- ArchitectureTest holds a model of all classes, which takes about 360 MB. -->
+    <cairn.test.heap>1g</cairn.test.heap>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.cairn</groupId>
