@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,6 +94,7 @@ class CongestionAlertsTest {
   }
 
   @Test
+  @Tag("slow")
   void theSourceGoesBackToEachPosition() throws Exception {
     SourceContract.check(() -> FileSource.records(FLIGHTS.toUri(), Flight.FORMAT).build(), 100_000);
   }

@@ -28,6 +28,7 @@ import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TimelineTest {
@@ -153,6 +154,7 @@ class TimelineTest {
   }
 
   @Test
+  @Tag("slow")
   void oneFailureOutlastsAHundredThousandCheckpointsAndFiveHundredRestartsOfAnotherJob() {
     report("quiet", TaskPhase.FAILED, "once");
     for (int restart = 0; restart < 500; restart++) {

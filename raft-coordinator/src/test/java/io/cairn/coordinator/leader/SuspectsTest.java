@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -173,6 +174,7 @@ final class SuspectsTest {
   }
 
   @Test
+  @Tag("slow")
   void amongManyJobsOnScarceSlotsOnlyTheKillerIsHeld() {
     long first = Long.getLong("cairn.firstSeed", 1);
     for (long seed = first; seed < first + (Boolean.getBoolean("cairn.full") ? 100 : 20); seed++) {
