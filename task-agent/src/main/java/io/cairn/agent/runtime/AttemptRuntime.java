@@ -277,14 +277,23 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
     return stopped;
   }
 
-  /** Waits for all threads until the deadline, and returns whether they have ended. */
+  /**
+   * Waits for all threads until the deadline, and returns whether they have ended. An interrupt
+   * does not end the wait, because the caller would then delete files that the tasks still use.
+   */
   private boolean join(long untilNanos) {
+    boolean interrupted = false;
     for (Thread thread : Stream.concat(threads.stream(), alive().stream()).toList()) {
-      try {
-        thread.join(Math.max(1, (untilNanos - System.nanoTime()) / 1_000_000));
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
+      do {
+        try {
+          thread.join(Math.max(1, (untilNanos - System.nanoTime()) / 1_000_000));
+        } catch (InterruptedException e) {
+          interrupted = true;
+        }
+      } while (thread.isAlive() && untilNanos - System.nanoTime() > 0);
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
     }
     return alive().isEmpty();
   }
