@@ -84,6 +84,33 @@ final class ClientResultsTest {
   }
 
   @Test
+  void theCallerGetsTheFailureOfTheLastAttempt() throws Exception {
+    FlinkProgram.of(
+            env -> {
+              env.fromSequence(1, 9).map(new FailsAlways()).sinkTo(new DiscardingSink<>());
+              var failed = assertThrows(JobExecutionException.class, env::execute);
+              assertEquals(
+                  "attempt 1",
+                  ExceptionUtils.findThrowable(failed, IllegalStateException.class)
+                      .orElseThrow()
+                      .getMessage());
+            })
+        .with("parallelism.default", "1")
+        .with("restart-strategy.type", "fixed-delay")
+        .with("restart-strategy.fixed-delay.attempts", "1")
+        .with("restart-strategy.fixed-delay.delay", "10 ms")
+        .runOnCairn();
+  }
+
+  private static final class FailsAlways extends RichMapFunction<Long, Long> {
+    @Override
+    public Long map(Long number) {
+      throw new IllegalStateException(
+          "attempt " + getRuntimeContext().getTaskInfo().getAttemptNumber());
+    }
+  }
+
+  @Test
   void anErrorThatForbidsARestartReachesTheCallerAsItWasThrown() {
     attempts.set(0);
     FlinkProgram program =
