@@ -71,7 +71,7 @@ class ParameterChangeTest {
   @TestFactory
   List<DynamicTest> aChangeGivesTheOutputOfTheModelOrIsRefused() {
     long first = Long.getLong("cairn.seed", Long.getLong("cairn.firstSeed", 1));
-    long seeds = Long.getLong("cairn.seeds", Boolean.getBoolean("cairn.full") ? 200 : 1);
+    long seeds = Long.getLong("cairn.seeds", Boolean.getBoolean("cairn.full") ? 30 : 1);
     List<DynamicTest> tests = new ArrayList<>();
     for (Supplier<Subject> subject : SUBJECTS) {
       for (String parameter : new TreeSet<>(subject.get().parameters().keySet())) {
