@@ -31,7 +31,7 @@ class UpgradeIT {
   private static final String RELEASES = "cairn.older.releases";
 
   /** The job has to last until the last process is replaced. */
-  private static final long REPEAT = 24;
+  private static final long REPEAT = 30;
 
   static List<Path> olderReleases() throws IOException {
     String directory = System.getProperty(RELEASES);
