@@ -1063,7 +1063,6 @@
               <googleJavaFormat>
                 <version>${google-java-format.version}</version>
               </googleJavaFormat>
-              <removeUnusedImports/>
             </java>
           </configuration>
         </plugin>
@@ -1236,6 +1235,16 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- On Java 25, Spotless requires this version of the formatter, which needs Java 21. -->
+      <id>java25</id>
+      <activation>
+        <jdk>[25,)</jdk>
+      </activation>
+      <properties>
+        <google-java-format.version>1.30.0</google-java-format.version>
+      </properties>
+    </profile>
     <profile>
       <!-- Measurements: mvn -P bench -pl benchmarks -am package -->
       <id>bench</id>

@@ -23,6 +23,8 @@
   </module>
 
   <module name="TreeWalker">
+    <!-- Java 25 warns of such comments, and a warning fails the build. -->
+    <module name="InvalidJavadocPosition"/>
     <module name="MethodLength">
       <property name="max" value="60"/>
     </module>

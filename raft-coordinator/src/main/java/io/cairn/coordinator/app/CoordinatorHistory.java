@@ -59,12 +59,12 @@ final class CoordinatorHistory implements AutoCloseable {
         });
   }
 
-  /** Waits up to two seconds for the queued events to be written, and closes the file. */
   /** Adds an event that is not in the Raft log. Any thread may call this method. */
   void note(String kind, Map<String, Object> fields) {
     writer.write(kind, fields);
   }
 
+  /** Waits up to two seconds for the queued events to be written, and closes the file. */
   @Override
   public void close() {
     writer.close();

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
  */
 @Tag("full")
 public class FlinkTtlSuiteTest extends TtlStateTestBase {
+  @SuppressWarnings("this-escape") // each kind() returns a constant
   private final Stores stores = new Stores(kind());
 
   Stores.Snapshots kind() {
