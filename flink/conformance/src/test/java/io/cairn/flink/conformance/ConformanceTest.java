@@ -153,7 +153,8 @@ final class ConformanceTest {
             "-ea:org.apache.flink..."));
     // Flink's own build opens these packages for its tests.
     for (String opened :
-        "lang lang.reflect io net nio text time util util.concurrent util.concurrent.atomic util.concurrent.locks"
+        ("lang lang.reflect io net nio text time util util.concurrent"
+                + " util.concurrent.atomic util.concurrent.locks")
             .split(" ", -1)) {
       command.add("--add-opens=java.base/java." + opened + "=ALL-UNNAMED");
     }
