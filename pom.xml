@@ -1236,13 +1236,15 @@
 
   <profiles>
     <profile>
-      <!-- On Java 25, Spotless requires this version of the formatter, which needs Java 21. -->
       <id>java25</id>
       <activation>
         <jdk>[25,)</jdk>
       </activation>
       <properties>
+        <!-- On Java 25, Spotless requires this version of the formatter, which needs Java 21. -->
         <google-java-format.version>1.30.0</google-java-format.version>
+        <!-- The last two options prevent warnings in the output that tests compare. -->
+        <cairn.test.jvm>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</cairn.test.jvm>
       </properties>
     </profile>
     <profile>

@@ -40,6 +40,8 @@ class CommonPoolTest {
   void aLargerOneAndWhoKnowsBetterAreLeftAlone() throws Exception {
     assertEquals("3 true", shown("-XX:ActiveProcessorCount=4"));
     String chosen = "-Djava.util.concurrent.ForkJoinPool.common.parallelism=1";
-    assertEquals("1 false", shown("-XX:ActiveProcessorCount=2", chosen));
+    // Since Java 25, futures use the pool whatever its size is.
+    boolean used = Runtime.version().feature() >= 25;
+    assertEquals("1 " + used, shown("-XX:ActiveProcessorCount=2", chosen));
   }
 }
