@@ -131,6 +131,7 @@
     -->
     <cairn.test.compiler>${cairn.test.jvm} -XX:+UseSerialGC -XX:MetaspaceSize=192m -XX:ReservedCodeCacheSize=200m</cairn.test.compiler>
     <cairn.test.args/>
+    <cairn.test.pool/>
     <!--
       Options of every JVM that a test starts through io.cairn.process.launch. Verifying bytecode takes
       an eighth of a coordinator's start. The profile "full" and the tests of the archive do verify.
@@ -1005,7 +1006,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>-Xmx${cairn.test.heap} ${cairn.test.compiler} -XX:+ExitOnOutOfMemoryError -Dcom.google.protobuf.use_unsafe_pre22_gencode=true -Dsofa.middleware.log.disable=true ${cairn.test.args}</argLine>
+            <argLine>-Xmx${cairn.test.heap} ${cairn.test.compiler} -XX:+ExitOnOutOfMemoryError -Dcom.google.protobuf.use_unsafe_pre22_gencode=true -Dsofa.middleware.log.disable=true ${cairn.test.pool} ${cairn.test.args}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${cairn.excluded.tags}</excludedGroups>
             <forkCount>${cairn.test.forks}</forkCount>
@@ -1031,7 +1032,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <skipTests>${skipTests}</skipTests>
-            <argLine>-Xmx${cairn.test.heap} ${cairn.test.compiler} -XX:+ExitOnOutOfMemoryError -Dcom.google.protobuf.use_unsafe_pre22_gencode=true -Dsofa.middleware.log.disable=true ${cairn.test.args}</argLine>
+            <argLine>-Xmx${cairn.test.heap} ${cairn.test.compiler} -XX:+ExitOnOutOfMemoryError -Dcom.google.protobuf.use_unsafe_pre22_gencode=true -Dsofa.middleware.log.disable=true ${cairn.test.pool} ${cairn.test.args}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${cairn.excluded.tags}</excludedGroups>
             <forkCount>${cairn.test.forks}</forkCount>
@@ -1245,6 +1246,8 @@
         <google-java-format.version>1.30.0</google-java-format.version>
         <!-- The last two options prevent warnings in the output that tests compare. -->
         <cairn.test.jvm>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</cairn.test.jvm>
+        <!-- Some tests block in futures, which would share one thread on two cores. -->
+        <cairn.test.pool>-Djava.util.concurrent.ForkJoinPool.common.parallelism=8</cairn.test.pool>
       </properties>
     </profile>
     <profile>
