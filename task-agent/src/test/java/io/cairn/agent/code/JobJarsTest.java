@@ -61,8 +61,7 @@ final class JobJarsTest {
     CountDownLatch asked = new CountDownLatch(1);
     CountDownLatch may = new CountDownLatch(1);
     JobJars jars = new JobJars(holding(JobPaths.jar(slow), asked, may), directory);
-    CompletableFuture<Path> coming =
-        CompletableFuture.supplyAsync(() -> fetch(jars, slow), work -> new Thread(work).start());
+    CompletableFuture<Path> coming = CompletableFuture.supplyAsync(() -> fetch(jars, slow));
     assertTrue(asked.await(10, TimeUnit.SECONDS));
     CompletableFuture<Path> other = CompletableFuture.supplyAsync(() -> fetch(jars, quick));
     assertArrayEquals(new byte[] {2}, Files.readAllBytes(other.get(10, TimeUnit.SECONDS)));
