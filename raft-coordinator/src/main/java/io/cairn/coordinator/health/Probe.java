@@ -41,11 +41,11 @@ public final class Probe {
       Prober.Question question,
       Supplier<String> silence,
       long toleratedMillis,
-      LongSupplier nanoClock) {
+      ProbeHistory history) {
     this.name = name;
     this.silence = silence;
     this.toleratedMillis = toleratedMillis;
-    this.history = new ProbeHistory(nanoClock);
+    this.history = history;
     this.prober = new Prober(() -> noted(question.ask()), history);
   }
 
@@ -54,18 +54,20 @@ public final class Probe {
       BlobStore store, Supplier<ClusterState> states, LongSupplier nanoClock) {
     Supplier<String> silence =
         () -> BlobStores.recentTrouble().map(StoreTrouble::cause).orElse(ProbeHistory.NO_ANSWER);
+    ProbeHistory history = new ProbeHistory(nanoClock);
     return new Probe(
         "store-probe",
-        new StoreQuestion(store, states),
+        new StoreQuestion(store, states, history::warmsUp, nanoClock),
         silence,
         TOLERATED_OF_STORE_MILLIS,
-        nanoClock);
+        history);
   }
 
   /** Creates a probe that writes and deletes a file in this directory. */
   public static Probe ofDisk(Path directory, LongSupplier nanoClock) {
+    ProbeHistory history = new ProbeHistory(nanoClock);
     return new Probe(
-        "disk-probe", Prober.ofDisk(directory), () -> ProbeHistory.NO_ANSWER, 0, nanoClock);
+        "disk-probe", Prober.ofDisk(directory), () -> ProbeHistory.NO_ANSWER, 0, history);
   }
 
   private String noted(String failure) {

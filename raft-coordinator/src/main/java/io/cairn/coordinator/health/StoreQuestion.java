@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -21,15 +23,29 @@ import java.util.function.Supplier;
  * instance.
  */
 final class StoreQuestion implements Prober.Question {
+  /**
+   * A follower writes nothing else, so its first write after such a pause must still find out which
+   * DataNodes it can use. That delay must not make it look as sick as the leader.
+   */
+  private static final long COLD_AFTER_NANOS = TimeUnit.MINUTES.toNanos(1);
+
   private final BlobStore store;
   private final OwnerProbe owner;
   private final Supplier<ClusterState> states;
+  private final Runnable warmsUp;
+  private final LongSupplier nanoClock;
   private Set<String> committing = Set.of();
+  private long coldAtNanos;
 
-  StoreQuestion(BlobStore store, Supplier<ClusterState> states) {
+  /** Creates a test that calls {@code warmsUp} before its first write after a long pause. */
+  StoreQuestion(
+      BlobStore store, Supplier<ClusterState> states, Runnable warmsUp, LongSupplier nanoClock) {
     this.store = store;
     this.owner = new OwnerProbe(store);
     this.states = states;
+    this.warmsUp = warmsUp;
+    this.nanoClock = nanoClock;
+    this.coldAtNanos = nanoClock.getAsLong();
   }
 
   @Override
@@ -45,8 +61,19 @@ final class StoreQuestion implements Prober.Question {
     }
     if (!Collections.disjoint(before, committing)
         && StoreOwner.read(store).equals(state.clusterId())) {
-      TrialWrite.to(store);
+      write();
     }
     return failure;
+  }
+
+  private void write() throws IOException {
+    if (nanoClock.getAsLong() - coldAtNanos >= 0) {
+      warmsUp.run();
+    }
+    try {
+      TrialWrite.to(store);
+    } finally {
+      coldAtNanos = nanoClock.getAsLong() + COLD_AFTER_NANOS;
+    }
   }
 }

@@ -9,6 +9,7 @@ import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.leader.Scenario;
+import io.cairn.process.health.Reading;
 import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.InMemoryBlobStore;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -141,26 +143,36 @@ class ProbeTest {
     assertNull(probe.trouble());
   }
 
-  @Test
-  void writesAreTestedOnlyWhileACheckpointKeepsWaitingForItsMetadata() throws IOException {
-    Scenario cluster = Scenario.running();
+  /** Returns the probe of this cluster's store, whose writes first meet this obstacle. */
+  private Probe probeOfWrites(Scenario cluster, Obstacle obstacle) throws IOException {
     BlobStore files = new InMemoryBlobStore();
     try (BlobOutput out = files.create(StoreOwner.PATH)) {
       byte[] id = cluster.state.clusterId().getBytes(StandardCharsets.US_ASCII);
       out.write(id, 0, id.length);
     }
-    BlobStore readOnly =
+    BlobStore store =
         (BlobStore)
             Proxy.newProxyInstance(
                 BlobStore.class.getClassLoader(),
                 new Class<?>[] {BlobStore.class},
                 (proxy, method, arguments) -> {
                   if (method.getName().equals("create")) {
-                    throw new IOException("denied");
+                    obstacle.meet();
                   }
                   return method.invoke(files, arguments);
                 });
-    Probe probe = Probe.ofStore(readOnly, () -> cluster.state, nanos::get);
+    return Probe.ofStore(store, () -> cluster.state, nanos::get);
+  }
+
+  @Test
+  void writesAreTestedOnlyWhileACheckpointKeepsWaitingForItsMetadata() throws IOException {
+    Scenario cluster = Scenario.running();
+    Probe probe =
+        probeOfWrites(
+            cluster,
+            () -> {
+              throw new IOException("denied");
+            });
     probe.ask();
     cluster.request(CheckpointKind.PERIODIC);
     cluster.ack(1, 0, 1, 2, 3);
@@ -168,5 +180,35 @@ class ProbeTest {
     assertEquals("", probe.reading().why());
     probe.ask();
     assertEquals("denied", probe.reading().why());
+  }
+
+  @Test
+  void onlyTheFirstWriteAfterAPauseMayBeSlow() throws IOException {
+    Scenario cluster = Scenario.running();
+    AtomicReference<Probe> writer = new AtomicReference<>();
+    AtomicLong writes = new AtomicLong();
+    Probe probe =
+        probeOfWrites(
+            cluster,
+            () -> {
+              writes.incrementAndGet();
+              for (int second = 0; second < 8; second++) {
+                pass(1);
+                Reading unused = writer.get().reading();
+              }
+            });
+    writer.set(probe);
+    cluster.request(CheckpointKind.PERIODIC);
+    cluster.ack(1, 0, 1, 2, 3);
+    probe.ask();
+
+    probe.ask();
+    assertEquals(Reading.HEALTHY, probe.reading());
+    pass(60);
+    probe.ask();
+    assertEquals(Reading.HEALTHY, probe.reading());
+    probe.ask();
+    assertEquals(Reading.failing(8_000, "it does not answer"), probe.reading());
+    assertEquals(3, writes.get());
   }
 }

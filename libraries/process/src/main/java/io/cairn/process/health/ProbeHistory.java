@@ -24,6 +24,12 @@ public final class ProbeHistory {
   /** For this long, a probe may wait behind other work that makes progress. */
   static final long QUEUED_MILLIS = 25_000;
 
+  /**
+   * A probe that warms up may take this long. A first write to HDFS may wait 8 s for a second
+   * replica, and up to 14 s for a frozen DataNode.
+   */
+  static final long WARM_UP_MILLIS = 25_000;
+
   private static final long LONGEST_STEP_MILLIS = 2_000;
 
   /** Each request to an object store costs money, so a healthy resource is probed rarely. */
@@ -43,6 +49,10 @@ public final class ProbeHistory {
   private long troubleSinceMillis = NONE;
   private long healthySinceMillis = NONE;
   private long failingMillis;
+
+  /** While a probe warms up, this is the value that {@link #healthySinceMillis} had before. */
+  private long healthyBeforeMillis = NONE;
+
   private int passes;
   private boolean first = true;
   private String why = "";
@@ -68,6 +78,16 @@ public final class ProbeHistory {
     }
   }
 
+  /**
+   * Records that the present probe begins work that is slow only the first time. The probe still
+   * counts while it hangs. But if it passes within {@link #WARM_UP_MILLIS}, its delay is forgotten.
+   * That does not apply if the resource is already in trouble.
+   */
+  public synchronized void warmsUp() {
+    advance();
+    healthyBeforeMillis = troubleSinceMillis == NONE ? healthySinceMillis : NONE;
+  }
+
   /** Records the end of a probe, with what is wrong, or with an empty string if it has passed. */
   public synchronized void ended(String failure) {
     advance();
@@ -77,6 +97,9 @@ public final class ProbeHistory {
       // The first probe may be slow, because it loads classes and opens connections.
       healthySinceMillis = -Reading.ALWAYS;
       endTrouble();
+    } else if (healthyBeforeMillis != NONE && nowMillis - begunMillis < WARM_UP_MILLIS) {
+      healthySinceMillis = healthyBeforeMillis;
+      endTrouble();
     } else if (!isOverdue()) {
       healthySinceMillis = healthySinceMillis == NONE ? nowMillis : healthySinceMillis;
       if (troubleSinceMillis != NONE && ++passes >= PASSES) {
@@ -84,6 +107,7 @@ public final class ProbeHistory {
       }
     }
     first = false;
+    healthyBeforeMillis = NONE;
     begunMillis = NONE;
   }
 

@@ -49,6 +49,38 @@ class ProbeHistoryTest {
     assertEquals(Reading.failing(10_000, ProbeHistory.NO_ANSWER), history.reading());
   }
 
+  private Reading warmUp(int seconds, String failure) {
+    history.begun();
+    history.warmsUp();
+    assertTrue(after(seconds).isFailing());
+    history.ended(failure);
+    return history.reading();
+  }
+
+  @Test
+  void aWarmUpCountsWhileItHangsAndIsForgottenWhenItPasses() {
+    assertEquals(Reading.HEALTHY, warmUp(24, ""));
+    probe(5, "");
+    assertEquals(Reading.failing(5_000, ProbeHistory.NO_ANSWER), history.reading());
+  }
+
+  @Test
+  void aWarmUpThatTakesTooLongCounts() {
+    assertEquals(Reading.failing(25_000, ProbeHistory.NO_ANSWER), warmUp(25, ""));
+  }
+
+  @Test
+  void aWarmUpThatFailsCounts() {
+    assertEquals(Reading.failing(8_000, "refused"), warmUp(8, "refused"));
+  }
+
+  @Test
+  void aWarmUpDoesNotEraseAnEarlierTrouble() {
+    probe(0, "refused");
+    probe(0, "");
+    assertEquals(8_000, warmUp(8, "").troubleMillis());
+  }
+
   @Test
   void aPauseOfTheProcessIsNoTrouble() {
     history.begun();
