@@ -191,6 +191,7 @@ public final class ChangeRun {
       require(
           deployed().equals(present) && job().hasEnded() == ended,
           "a refused command has changed the job");
+      checkWaitingChange(insists);
       if (!insists) {
         break;
       }
@@ -207,6 +208,17 @@ public final class ChangeRun {
     }
     requireRunning();
     return present.equals(target);
+  }
+
+  /** A change that outlasts its command must name the cause. A user who gives up withdraws it. */
+  private void checkWaitingChange(boolean insists) throws Exception {
+    JobInfo.Upgrade upgrade = job().upgrade();
+    if (upgrade != null && upgrade.inProgress()) {
+      require(upgrade.waitsFor() != null, "a change waits and names no cause");
+      if (!insists) {
+        must(List.of("job", "rollback", name, "--withdraw"));
+      }
+    }
   }
 
   /** Returns whether a version keeps all operators, sinks and components of another. */

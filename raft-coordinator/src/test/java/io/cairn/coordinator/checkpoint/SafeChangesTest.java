@@ -2,6 +2,7 @@ package io.cairn.coordinator.checkpoint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
@@ -14,6 +15,7 @@ import io.cairn.coordinator.checkpoint.rules.RollbackRules;
 import io.cairn.coordinator.checkpoint.rules.UpgradeCut;
 import io.cairn.coordinator.checkpoint.rules.UpgradeSteps;
 import io.cairn.coordinator.checkpoint.setting.Setting;
+import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
@@ -24,6 +26,7 @@ import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
 import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
 import io.cairn.coordinator.checkpoint.state.VersionHistory;
 import io.cairn.coordinator.checkpoint.state.VersionStep;
+import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
@@ -33,6 +36,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The probation of a return to a cut, the withdrawal of an upgrade, and sinks that are stuck. */
@@ -238,6 +242,33 @@ class SafeChangesTest extends VersionsFixture {
     overdueAfter(1_000);
     assertTrue(last().stateUnfit());
     assertEquals(JobStatus.RUNNING, scenario.job().status());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"PERIODIC", "UPGRADE"})
+  void aChangeBehindAHangingCheckpointNamesTheRecordsThatItWouldLose(CheckpointKind hanging) {
+    scenario.then(Samples.request(1, CheckpointKind.PERIODIC, ""));
+    for (int task = 0; task < 3; task++) {
+      scenario.then(
+          new CheckpointEvent.CheckpointComplete(
+              JOB,
+              new Attempt(2),
+              task,
+              new CheckpointId(5),
+              Samples.handle(List.of(Samples.segment(5, 2, "a1-" + task))),
+              SnapshotStats.of(1, 2, 3, 4, task == 1 ? 100 : 0)));
+    }
+    scenario.then(Samples.durable(1, 5));
+    request(1, "count");
+    scenario.then(Samples.request(1, hanging, ""));
+
+    overdueAfter(29_000);
+    assertNull(UpgradeSteps.waitsFor(scenario.state(), scenario.job()));
+    overdueAfter(1_000);
+    assertEquals(
+        "count/0 has in-flight records in checkpoint 5, and the new version drops it;"
+            + " accept their loss with --drop-state count",
+        UpgradeSteps.waitsFor(scenario.state(), scenario.job()));
   }
 
   @Test

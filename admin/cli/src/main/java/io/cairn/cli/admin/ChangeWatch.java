@@ -63,11 +63,10 @@ record ChangeWatch(AdminClient client, int timeoutSeconds, Consumer<String> prog
               if (now == null) {
                 return true;
               }
-              return now.waitsFor() != null
-                  ? waited.addAndGet(POLL_MILLIS) > work.toMillis()
-                  : now.status().equals("CUTTING")
+              return (now.waitsFor() != null && waited.addAndGet(POLL_MILLIS) > work.toMillis())
+                  || (now.status().equals("CUTTING")
                       && cut.isPresent()
-                      && cutting.addAndGet(POLL_MILLIS) > cut.get().toMillis();
+                      && cutting.addAndGet(POLL_MILLIS) > cut.get().toMillis());
             });
     return Optional.ofNullable(beforeSwitch(job, upgrade))
         .map(
@@ -138,7 +137,7 @@ record ChangeWatch(AdminClient client, int timeoutSeconds, Consumer<String> prog
     String upgrade = "upgrade " + job.upgrade().id() + ": ";
     return switch (job.upgrade().status()) {
       case "PREPARING" -> upgrade + UpgradeLines.preparing(job.upgrade());
-      case "CUTTING" -> upgrade + "the old version takes its last checkpoint";
+      case "CUTTING" -> upgrade + UpgradeLines.cutting(job.upgrade());
       case "STARTING" -> upgrade + UpgradeLines.starting(job.upgrade());
       default -> "rescaling";
     };

@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes an upgrade for people. */
 final class UpgradeLines {
+  private static final String UNFINISHED =
+      "the old version has unfinished work, which 'cairn job show' names";
+
   private UpgradeLines() {}
 
   /** Returns the lines of {@code job show}, such as {@code upgrade 2 by ada: DONE}. */
@@ -48,7 +51,15 @@ final class UpgradeLines {
     }
     return upgrade.waitsFor() == null
         ? "agents fetch the new version; the old one keeps running"
-        : "the old version has unfinished work, which 'cairn job show' names";
+        : UNFINISHED;
+  }
+
+  /** Says what an upgrade that is CUTTING waits for. */
+  static String cutting(JobInfo.Upgrade upgrade) {
+    // The sinks of a healthy job also need a moment to commit a cut that is complete.
+    return upgrade.waitsFor() == null || upgrade.cut() != 0
+        ? "the old version takes its last checkpoint"
+        : UNFINISHED;
   }
 
   /** Says what the new version of an upgrade that is STARTING has to do. */

@@ -43,6 +43,12 @@ public final class UpgradeSteps {
    */
   static final int TOLERATED_LOSSES = 2;
 
+  /**
+   * After this time, an open checkpoint may never complete. The user is then told why the newest
+   * checkpoint cannot replace the cut.
+   */
+  private static final long SLOW_CHECKPOINT_MILLIS = 30_000;
+
   private UpgradeSteps() {}
 
   /** Takes the steps that an accepted event has made possible. */
@@ -174,9 +180,17 @@ public final class UpgradeSteps {
             && upgrade.toCut() == null
             && (job.status() != JobStatus.RUNNING
                 || !upgrade.cut().isNone()
+                || hasSlowCheckpoint(state, job)
                 || UpgradeCut.awaitsSink(state, job, upgrade, state.elapsedMillis()))
         ? UpgradeCut.obstacle(state, job, upgrade)
         : null;
+  }
+
+  private static boolean hasSlowCheckpoint(ClusterState state, JobState job) {
+    return job.unfinished().stream()
+        .anyMatch(
+            open ->
+                state.elapsedMillis() - open.requestedElapsedMillis() >= SLOW_CHECKPOINT_MILLIS);
   }
 
   /**
