@@ -24,8 +24,8 @@ import java.util.function.Supplier;
  */
 final class StoreQuestion implements Prober.Question {
   /**
-   * A follower writes nothing else, so its first write after such a pause must still find out which
-   * DataNodes it can use. That delay must not make it look as sick as the leader.
+   * After this long without a test write, the next one may be slow. A follower writes nothing else,
+   * so it must first find usable DataNodes. That must not make it look as sick as the leader.
    */
   private static final long COLD_AFTER_NANOS = TimeUnit.MINUTES.toNanos(1);
 

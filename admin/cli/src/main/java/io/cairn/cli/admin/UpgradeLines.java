@@ -56,7 +56,7 @@ final class UpgradeLines {
 
   /** Says what an upgrade that is CUTTING waits for. */
   static String cutting(JobInfo.Upgrade upgrade) {
-    // The sinks of a healthy job also need a moment to commit a cut that is complete.
+    // Once the cut is complete, even a healthy job waits for its sinks, so that is not reported.
     return upgrade.waitsFor() == null || upgrade.cut() != 0
         ? "the old version takes its last checkpoint"
         : UNFINISHED;

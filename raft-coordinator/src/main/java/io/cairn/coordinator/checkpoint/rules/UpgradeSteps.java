@@ -44,8 +44,8 @@ public final class UpgradeSteps {
   static final int TOLERATED_LOSSES = 2;
 
   /**
-   * After this time, an open checkpoint may never complete. The user is then told why the newest
-   * checkpoint cannot replace the cut.
+   * A checkpoint that has been open for this long may be hanging. A waiting upgrade then tells the
+   * user why it cannot start from the newest completed checkpoint instead.
    */
   private static final long SLOW_CHECKPOINT_MILLIS = 30_000;
 
