@@ -362,7 +362,7 @@ class TwoStreamsTest {
   }
 
   @Test
-  void whatIsFurtherInTimeWaitsForTheOther() throws Exception {
+  void anInputThatIsAheadWaitsForTheOtherUnlessTheJobIsDrained() throws Exception {
     AtomicLong fast = new AtomicLong(1);
     AtomicLong slow = new AtomicLong(1);
     AtomicLong count = new AtomicLong();
@@ -395,6 +395,13 @@ class TwoStreamsTest {
       slow.set(fast.get());
       running.settle();
       assertEquals(fast.get(), count.get());
+
+      fast.set(200_000);
+      running.settle();
+      long beforeDrain = count.get();
+      running.drain();
+      running.settle();
+      assertTrue(count.get() > beforeDrain, "a drained job must not wait for its slower input");
     }
   }
 }

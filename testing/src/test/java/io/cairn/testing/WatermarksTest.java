@@ -97,6 +97,21 @@ class WatermarksTest {
   }
 
   @Test
+  void aCheckpointThatIsTakenDuringADrainMakesNoLaterRecordLate() throws Exception {
+    start(counting(Windows.tumbling(ofSeconds(60)), 2), Map.of());
+    clicks.write("home", job.nowMillis());
+    job.settle();
+    job.drain();
+    job.checkpoint();
+    job.fail(); // The new tasks know nothing of the drain, as after the loss of the log.
+    clicks.write("home", job.nowMillis());
+    job.settle();
+    job.drain();
+    job.end();
+    assertEquals(List.of("home 0 2"), emitted);
+  }
+
+  @Test
   void aTableThatWasLastWrittenYesterdayHoldsNoOrderBack() throws Exception {
     others.write("home", START - DAY);
     start(

@@ -48,6 +48,7 @@ final class InputHead implements Head {
   private final AlignmentTimeouts alignmentTimeouts = new AlignmentTimeouts();
 
   private boolean unaligned;
+  private boolean draining;
 
   /** Whether a port may be paused because its watermark is too far ahead of the others. */
   private boolean anyAhead;
@@ -101,13 +102,15 @@ final class InputHead implements Head {
    * <p>A pause cannot cause a deadlock. The paused port's sender has sent the same watermark on its
    * other channels, including those that lead to the slower inputs, so those inputs can catch up.
    * No port pauses while the task expects a barrier, because the barrier may be queued behind the
-   * unread records.
+   * unread records. Nor does one pause while the job is drained, because the slower inputs have
+   * stopped, and the faster source may need buffer space to return from its last poll.
    */
   private boolean isAhead(InputPort<?> port) {
     boolean ahead =
         time.ahead(port.index()) > port.role().aheadMillis()
             && aligner.aligning() == 0
-            && aligner.next() == 0;
+            && aligner.next() == 0
+            && !draining;
     anyAhead |= ahead;
     return ahead;
   }
@@ -352,6 +355,7 @@ final class InputHead implements Head {
     for (Barrier barrier : control.triggers()) {
       haltsAt = barrier.halts() ? barrier.checkpointId() : haltsAt;
     }
+    draining = control.draining();
     alignmentTimeouts.update(control.alignmentTimeouts(), atNanos);
     long before = aligner.aligning();
     aligner.view(control.view());

@@ -11,6 +11,11 @@ import java.util.List;
  * Polls the source that is the first task of an operator chain. When the coordinator triggers a
  * checkpoint, this class makes the chain take its snapshots and emit the barrier. That always
  * happens between two polls.
+ *
+ * <p>A source that is drained stops at once, but sends the final watermark only with the final
+ * barrier. Its input has not really ended, and only the coordinators' log records the drain. If an
+ * earlier checkpoint held that watermark, a job that restores it without that log would read on,
+ * and take every record for late.
  */
 final class SourceHead implements Head {
   private final SourceCode<?> source;
@@ -88,12 +93,15 @@ final class SourceHead implements Head {
   @Override
   public void obey(Control control, long now) throws Exception {
     if (control.draining()) {
-      end();
-      time.pass(now); // The final watermark must precede the final barrier.
+      source.endOfInput();
     }
     for (Barrier barrier : control.triggers()) {
       if (barrier.checkpointId() > lastTaken) {
         lastTaken = barrier.checkpointId();
+        if (barrier.last() && control.draining()) {
+          end();
+          time.pass(now); // The final watermark must precede the final barrier.
+        }
         source.report().barrierTaken(lastTaken);
         cutter.cut(barrier, Alignment.NONE, List.of());
         if (barrier.halts()) {
