@@ -46,4 +46,4 @@ jobs:
     with:
       script: full
       stages: ${{ matrix.stages }}
-      minutes: 90
+      minutes: 180
