@@ -126,12 +126,12 @@ public final class MetadataCodec {
       throw new IOException("the checkpoint's metadata is damaged: the checksum differs");
     }
     byte[] content = Arrays.copyOfRange(file, MAGIC.length, end);
-    int version = RecordCodec.version(content);
-    NewerFormat.refuse(WHAT, VERSION, version);
-    if (version != VERSION) {
-      throw new IOException("checkpoint metadata of the unknown version " + version);
-    }
     try {
+      int version = RecordCodec.version(content);
+      NewerFormat.refuse(WHAT, VERSION, version);
+      if (version != VERSION) {
+        throw new IOException("checkpoint metadata of the unknown version " + version);
+      }
       return RecordCodec.decode(StoredMetadata.class, content);
     } catch (IllegalArgumentException e) {
       throw new IOException("the checkpoint's metadata is invalid: " + e.getMessage(), e);
