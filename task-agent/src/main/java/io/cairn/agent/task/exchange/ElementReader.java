@@ -123,6 +123,9 @@ public final class ElementReader {
       throw new IOException("a barrier extends past the end of its buffer");
     }
     long checkpointId = ByteBuffer.wrap(bytes).getLong(position);
+    if (checkpointId <= 0) {
+      throw new IOException("a barrier has the invalid checkpoint id " + checkpointId);
+    }
     boolean last = bytes[end - 1] != 0;
     position = end;
     return new Barrier(checkpointId, last);
