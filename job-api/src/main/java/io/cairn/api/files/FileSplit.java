@@ -4,6 +4,7 @@ import io.cairn.api.SinceLevel;
 import io.cairn.encoding.format.NewerFormat;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * A byte range of a file that a {@link FileSource} still has to read. It contains the records whose
@@ -127,7 +128,8 @@ record FileSplit(
     long fingerprint = version > WITHOUT_FINGERPRINT ? in.getLong() : Fingerprint.UNKNOWN;
     String file = new String(bytes, bytes.length - name, name, StandardCharsets.UTF_8);
     FileSplit split = new FileSplit(pass, at, index, from, to, fileLength, fingerprint, file);
-    if (pass < 0 || from < 0 || at < 0 || to < from || index < 0 || version != split.version()) {
+    boolean canonical = Arrays.equals(bytes, split.encode());
+    if (pass < 0 || from < 0 || at < 0 || to < from || index < 0 || !canonical) {
       throw new IllegalArgumentException("not a split of a file source: " + split);
     }
     return split;
