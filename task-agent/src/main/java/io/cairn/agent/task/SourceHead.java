@@ -15,7 +15,7 @@ import java.util.List;
  * <p>A source that is drained stops at once, but sends the final watermark only with the final
  * barrier. Its input has not really ended, and only the coordinators' log records the drain. If an
  * earlier checkpoint held that watermark, a job that restores it without that log would read on,
- * and take every record for late.
+ * and treat every record as late.
  */
 final class SourceHead implements Head {
   private final SourceCode<?> source;
