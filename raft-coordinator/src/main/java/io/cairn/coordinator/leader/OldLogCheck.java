@@ -132,7 +132,8 @@ final class OldLogCheck {
     if (error != null && !trouble.equals(lastTrouble)) {
       log.warn("jobs wait until the log is known to match the blob store: {}", trouble);
       if (replicated.state().oldLog() != null) {
-        var unused = propose(new OldLogEvent.AdoptionEnded("the store cannot be read: " + trouble));
+        String obstacle = "the store cannot be read: " + trouble;
+        var unused = propose(new OldLogEvent.AdoptionEnded(obstacle, List.of()));
       }
     }
     lastTrouble = trouble;

@@ -19,10 +19,12 @@ import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.checkpoint.state.JobFiles;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Outcome;
+import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
@@ -227,6 +229,64 @@ class OldLogTest {
     awaitHeld();
 
     assertEquals(JobStatus.CANCELLED, job(1).status());
+  }
+
+  private void stopWithSavepoint() throws IOException {
+    happens(new JobEvent.StopJob("stop", JOB, StopMode.SAVEPOINT, "last", "ada"));
+    happens(Samples.request(1, CheckpointKind.FINAL_SAVEPOINT, ""));
+    complete(1, true);
+    for (int sink : SPEC.graph().sinks()) {
+      happens(Samples.committed(1, 1, sink, 2));
+    }
+  }
+
+  private static Event submitFrom(String savepoint) {
+    return new JobEvent.SubmitJob(
+        "heir", Samples.pipeline("heir", 1), new RestoreWish(JOB, savepoint, List.of(), false));
+  }
+
+  @Test
+  void aFinishedJobLosesTheSavepointThatWasDeletedAfterTheBackup() throws IOException {
+    stopWithSavepoint();
+    backUp();
+    store.deleteTree("jobs/1/savepoints");
+    submit(2, Samples.pipeline("other", 1));
+    checkpoint(2, true);
+    lead();
+    awaitHeld();
+
+    assertEquals(JobStatus.FINISHED, job(1).status());
+    assertEquals(List.of(1L), job(1).completed().stream().map(each -> each.id().value()).toList());
+    assertTrue(ask(new OldLogEvent.JobsContinued("continue", "ada")).isAccepted());
+    assertEquals("job-1 has no savepoint last", ask(submitFrom("last")).reason());
+  }
+
+  @Test
+  void aJobThatWouldStartFromADeletedSavepointIsCancelled() throws IOException {
+    happens(Samples.savepoint(1, "nightly", "save"));
+    complete(1, true);
+    happens(submitFrom("nightly"));
+    backUp();
+    store.deleteTree("jobs/1/savepoints");
+    checkpoint(1, true);
+    lead();
+    awaitHeld();
+
+    assertEquals(JobStatus.HELD, job(1).status());
+    assertEquals(JobStatus.CANCELLED, job(2).status());
+  }
+
+  @Test
+  void missingMetadataDeletesNoOtherFile() throws IOException {
+    backUp();
+    store.delete("jobs/1/checkpoints/1/_metadata");
+    submit(2, Samples.pipeline("other", 1));
+    checkpoint(2, true);
+    lead();
+    awaitHeld();
+
+    assertEquals(List.of(), job(1).completed());
+    assertEquals(JobFiles.EMPTY, job(1).files());
   }
 
   /** The log is copied during a checkpoint, which it aborts when the agent registers again. */

@@ -4,6 +4,7 @@ import io.cairn.coordinator.checkpoint.member.CounterFloors;
 import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
@@ -53,13 +54,20 @@ public sealed interface OldLogEvent extends Event {
    * The leader has gone through the jobs in the blob store.
    *
    * @param obstacle empty if all have adopted their checkpoints. Otherwise the leader tries again
+   * @param deleted the checkpoints and savepoints that are COMPLETED in the log, but whose metadata
+   *     the store lacks, because lost entries have deleted them
    */
   @Field(value = 73, level = RuleLevel.OLD_LOGS)
-  record AdoptionEnded(@Field(1) String obstacle) implements OldLogEvent {
+  record AdoptionEnded(@Field(1) String obstacle, @Field(2) List<DeletedCheckpoint> deleted)
+      implements OldLogEvent {
     public AdoptionEnded {
       obstacle = Text.reason(obstacle);
+      deleted = List.copyOf(deleted);
     }
   }
+
+  /** A checkpoint or savepoint that was deleted after the log was copied. */
+  record DeletedCheckpoint(@Field(1) JobId job, @Field(2) CheckpointId checkpoint) {}
 
   /** A user lets the held jobs continue. */
   @Field(value = 74, level = RuleLevel.OLD_LOGS, feature = "continuing after a restored log")

@@ -2,6 +2,7 @@ package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.OldLogEvent;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent.AdoptedCheckpoint;
+import io.cairn.coordinator.checkpoint.event.OldLogEvent.DeletedCheckpoint;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
@@ -23,9 +24,11 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.JobVersions;
 import io.cairn.coordinator.checkpoint.state.OldLog;
+import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.state.SavepointInfo;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -73,7 +76,10 @@ final class AdoptionRules {
     JobState job = withCheckpoints(state, emptied(known, newest), event.checkpoints());
     next = next.withLastJob(Math.max(event.job().value(), next.lastJob()));
     next = next.withHistory(next.history().minusJob(known)).with(job);
-    return Verdict.accepted(endReplaced(endIfOver(next, known), job.spec().name()));
+    if (known.status() == JobStatus.CANCELLED) {
+      next = JobRules.end(next, job, JobStatus.CANCELLED, known.reason());
+    }
+    return Verdict.accepted(endReplaced(next, job.spec().name()));
   }
 
   private static boolean isWhole(AdoptedCheckpoint stored) {
@@ -156,19 +162,44 @@ final class AdoptionRules {
         stored.spec().policy());
   }
 
-  /** Keeps a cancelled job cancelled, and cancels one whose checkpoints have been deleted. */
-  private static ClusterState endIfOver(ClusterState state, JobState known) {
-    JobState job = state.existing(known.id());
-    if (known.status() == JobStatus.CANCELLED) {
-      return JobRules.end(state, job, JobStatus.CANCELLED, known.reason());
+  /**
+   * Forgets the checkpoints that lost entries have deleted, and cancels each job that would start
+   * from a checkpoint which is gone. Such a job must have ended, or the deletion would have been
+   * refused. Remaining files become orphans, because the absence of a file must not delete others.
+   */
+  static ClusterState withoutDeleted(ClusterState state, List<DeletedCheckpoint> deleted) {
+    ClusterState next = state;
+    for (DeletedCheckpoint each : deleted) {
+      JobState job = next.job(each.job());
+      if (job != null && isCompleted(job, each.checkpoint())) {
+        JobFiles files = job.files().minusHolders(job.existing(each.checkpoint()).segments());
+        next =
+            next.with(
+                job.withCheckpoints(job.checkpoints().minus(each.checkpoint()))
+                    .withFiles(files.withCondemned(job.files().condemned())));
+      }
     }
-    return job.newestCompleted().isNone() || job.checkpoint(job.newestCompleted()) != null
-        ? state
-        : JobRules.end(
-            state,
-            job,
-            JobStatus.CANCELLED,
-            "its checkpoints were deleted after the log was copied");
+    for (JobId id : state.jobs().entries().keySet()) {
+      JobState job = next.existing(id);
+      if (!job.status().isEnded() && !canStart(next, job)) {
+        String reason = "its checkpoints were deleted after the log was copied";
+        next = JobRules.end(next, job, JobStatus.CANCELLED, reason);
+      }
+    }
+    return next;
+  }
+
+  private static boolean canStart(ClusterState state, JobState job) {
+    if (!job.newestCompleted().isNone()) {
+      return isCompleted(job, job.newestCompleted());
+    }
+    RestoreOrigin origin = job.savepoints().origin();
+    return origin == null || isCompleted(state.job(origin.job()), origin.savepoint());
+  }
+
+  private static boolean isCompleted(@Nullable JobState job, CheckpointId id) {
+    CheckpointState checkpoint = job == null ? null : job.checkpoint(id);
+    return checkpoint != null && checkpoint.status() == CheckpointStatus.COMPLETED;
   }
 
   /** Only one job of a name runs at a time, so all but the last one must have ended. */

@@ -143,6 +143,7 @@ public final class OldLogRules {
         next = next.withFloors(stored.floors());
       }
     }
+    next = AdoptionRules.withoutDeleted(next, event.deleted());
     CounterFloors floors =
         new CounterFloors(next.lastJob() + JOB_GAP, next.lastIncarnation() + INCARNATION_GAP);
     return Verdict.accepted(

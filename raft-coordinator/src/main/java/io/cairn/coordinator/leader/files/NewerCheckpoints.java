@@ -3,6 +3,7 @@ package io.cairn.coordinator.leader.files;
 import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent.AdoptedCheckpoint;
+import io.cairn.coordinator.checkpoint.event.OldLogEvent.DeletedCheckpoint;
 import io.cairn.coordinator.checkpoint.member.CounterFloors;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
@@ -136,20 +137,29 @@ public final class NewerCheckpoints {
         return new OldLogEvent.CheckpointsAdopted(job, toAdopt(job));
       }
     }
-    return new OldLogEvent.AdoptionEnded("");
+    return new OldLogEvent.AdoptionEnded("", deleted());
   }
 
-  /** The lost entries may have completed a COMMITTING checkpoint, or deleted all checkpoints. */
-  private boolean isInDoubt(JobId id) throws IOException {
-    JobState job = state.get().job(id);
-    if (job == null) {
-      return false;
+  /** Returns the completed checkpoints and savepoints of all jobs that the store no longer has. */
+  private List<DeletedCheckpoint> deleted() throws IOException {
+    List<DeletedCheckpoint> deleted = new ArrayList<>();
+    for (JobState job : state.get().jobs().values()) {
+      for (CheckpointState checkpoint : job.completed()) {
+        String directory = StorePaths.checkpoint(job.id(), checkpoint);
+        // A former leader may rename the pending file just now, so that one is looked for first.
+        if (!store.exists(StorePaths.pending(directory))
+            && !store.exists(StorePaths.metadata(directory))) {
+          deleted.add(new DeletedCheckpoint(job.id(), checkpoint.id()));
+        }
+      }
     }
-    CheckpointState newest = job.checkpoint(job.newestCompleted());
-    return !job.unfinished().isEmpty()
-        || (!job.status().isEnded()
-            && newest != null
-            && !store.exists(StorePaths.checkpoint(id, newest)));
+    return deleted;
+  }
+
+  /** The lost entries may have completed a COMMITTING checkpoint. */
+  private boolean isInDoubt(JobId id) {
+    JobState job = state.get().job(id);
+    return job != null && !job.unfinished().isEmpty();
   }
 
   private List<AdoptedCheckpoint> toAdopt(JobId job) throws IOException {
