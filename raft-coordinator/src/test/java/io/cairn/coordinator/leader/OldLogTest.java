@@ -231,6 +231,19 @@ class OldLogTest {
     assertEquals(JobStatus.CANCELLED, job(1).status());
   }
 
+  @Test
+  void aPendingFileThatHasOutlivedItsCheckpointIsNotAdopted() throws IOException {
+    backUp();
+    checkpoint(1, true);
+    checkpoint(1, false);
+    store.delete(StorePaths.segment(JOB, Samples.segment(3, 1, "a1")));
+    lead();
+    awaitHeld();
+
+    assertEquals(JobStatus.HELD, job(1).status());
+    assertEquals(2, job(1).newestCompleted().value());
+  }
+
   private void stopWithSavepoint() throws IOException {
     happens(new JobEvent.StopJob("stop", JOB, StopMode.SAVEPOINT, "last", "ada"));
     happens(Samples.request(1, CheckpointKind.FINAL_SAVEPOINT, ""));

@@ -7,6 +7,7 @@ import io.cairn.coordinator.checkpoint.event.OldLogEvent.DeletedCheckpoint;
 import io.cairn.coordinator.checkpoint.member.CounterFloors;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
+import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -169,7 +170,8 @@ public final class NewerCheckpoints {
     for (Directory directory : newestFirst(job)) {
       Found found =
           hasNewest && !directory.path().contains("/savepoints/") ? null : read(directory);
-      if (found == null || (!found.published() && wasAborted(directory))) {
+      if (found == null
+          || (!found.published() && (wasAborted(directory) || wasDeleted(directory, found)))) {
         continue;
       }
       // Sinks may commit before the metadata is published, so a pending file counts too.
@@ -188,6 +190,24 @@ public final class NewerCheckpoints {
     JobState job = state.get().job(directory.job());
     CheckpointState known = job == null ? null : job.checkpoint(directory.id());
     return known != null && known.abort() != null && !isAhead(directory, false);
+  }
+
+  /**
+   * Returns whether all segments with the checkpoint's indexes are gone. A former leader has then
+   * written the pending file after the checkpoint was deleted. If only some are gone, the
+   * checkpoint is damaged, and to skip it would repeat output unnoticed.
+   */
+  private boolean wasDeleted(Directory directory, Found found) throws IOException {
+    StoredMetadata stored = found.metadata();
+    String root = stored.savepoint().isEmpty() ? StorePaths.job(stored.job()) : directory.path();
+    List<SegmentPath> segments =
+        stored.handles().stream().flatMap(handle -> handle.segment().stream()).distinct().toList();
+    for (SegmentPath segment : segments) {
+      if (store.exists(root + "/" + segment.value())) {
+        return false;
+      }
+    }
+    return !segments.isEmpty();
   }
 
   private static AdoptedCheckpoint adopted(Found found) {
