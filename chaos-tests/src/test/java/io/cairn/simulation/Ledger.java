@@ -42,6 +42,7 @@ final class Ledger {
   private final UpgradeCheck upgrades;
   private final Set<String> snapshots = new HashSet<>();
   private final Set<String> started = new HashSet<>();
+  private final Set<JobId> finished = new HashSet<>();
   private final Cuts cuts = new Cuts();
   private ClusterState state = ClusterState.empty();
   private long newestData;
@@ -166,6 +167,7 @@ final class Ledger {
       rewound = false;
       slots.forEach(KeptSlotsCheck::released);
       RestoredLog.check(world, state, after);
+      names.recovered(after);
       after.jobs().values().forEach(transitions::adopted);
       after.jobs().values().forEach(upgrades::adopted);
     }
@@ -314,14 +316,19 @@ final class Ledger {
     return upgrades;
   }
 
-  /** A job that has ended its input has made all of its output visible. */
+  /**
+   * A job that has ended its input has made all of its output visible. After the log was restored,
+   * it may finish a second time, when a later job of its name has already committed more.
+   */
   private void finished(ClusterState before, ClusterState after) {
     if (before.jobs() == after.jobs()) {
       return;
     }
     for (JobState job : after.jobs().values()) {
       JobState old = before.job(job.id());
-      if (job.status() == JobStatus.FINISHED && old.status() != JobStatus.FINISHED) {
+      if (job.status() == JobStatus.FINISHED
+          && old.status() != JobStatus.FINISHED
+          && finished.add(job.id())) {
         long id = job.id().value();
         long cut = transitions.newestCompleted(id);
         List<Position> ends = new ArrayList<>();

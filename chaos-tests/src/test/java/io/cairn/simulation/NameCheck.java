@@ -113,6 +113,27 @@ final class NameCheck {
     }
   }
 
+  /**
+   * The jobs continue after the log was restored. A history that began after the backup, and has
+   * completed no checkpoint, is lost with the log. Its name returns to the history before it.
+   */
+  void recovered(ClusterState state) {
+    for (JobState job : state.jobs().values()) {
+      String name = job.spec().name();
+      JobState first = firstOf.get(job.id().value());
+      JobState latest = present.get(name);
+      if (state.jobNamed(name) == job
+          && first != null
+          && first.spec().name().equals(name)
+          && latest != null
+          && latest != first
+          && !advanced.contains(latest.id())) {
+        world.count(RestoredLog.EARLIER_HISTORY);
+        present.put(name, first);
+      }
+    }
+  }
+
   private void count(Outcome.Rejected rejected) {
     Map.of(
             "which has been deleted", "name refused: its state was deleted",

@@ -21,6 +21,8 @@ import java.util.stream.Stream;
  */
 final class RestoredLog {
 
+  static final String EARLIER_HISTORY = "log restored: a name returns to its earlier history";
+
   private static final String RESTORED = "log restored";
   private static final String NEW_JOB = "log restored: it lacks a job";
   private static final String OTHER_SPEC = "log restored: a job was rescaled or upgraded since";
@@ -150,10 +152,17 @@ final class RestoredLog {
         now.lastJob() >= lost.lastJob() && now.lastIncarnation() >= lost.lastIncarnation(),
         "ids of jobs or incarnations would be used again");
     for (JobState was : lost.jobs().values()) {
-      if (was.status().isEnded() || was.newestCompleted().isNone()) {
+      if (was.status().isEnded()) {
         continue;
       }
       JobState job = now.job(was.id());
+      Violation.unless(
+          job == null || !job.reason().contains("were deleted after the log was copied"),
+          "%s is cancelled, but the store has its checkpoint",
+          was.id());
+      if (was.newestCompleted().isNone()) {
+        continue;
+      }
       Violation.unless(
           job != null && job.newestCompleted().compareTo(was.newestCompleted()) >= 0,
           "%s does not continue from checkpoint %s",
