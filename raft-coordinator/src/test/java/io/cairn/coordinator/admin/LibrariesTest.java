@@ -71,6 +71,16 @@ class LibrariesTest {
   }
 
   @Test
+  void aNewClusterWithoutALeaderDoesNotAskForAnUpgrade() throws Exception {
+    admin.replica.loseQuorum();
+    String question = "{" + field("a") + "}";
+    assertEquals(
+        "no-leader", admin.post("libraries/missing", question).json().path("code").asText());
+    raise();
+    assertEquals(1, admin.post("libraries/missing", question).json().path("missing").size());
+  }
+
+  @Test
   void aLibraryIsUploadedOnceAndJobsKeepTheirOrder() throws Exception {
     raise();
     assertEquals(List.of(hash("b"), hash("a")), missing("b", "a"));

@@ -32,6 +32,7 @@ public final class InMemoryReplicatedState implements ReplicatedState {
   private Optional<String> other = Optional.empty();
   private boolean leading;
   private boolean held;
+  private boolean quorum = true;
   private boolean applying;
   private long sinceLastBatchMillis;
   private long wallMillis = WALL_ORIGIN_MILLIS;
@@ -147,7 +148,14 @@ public final class InMemoryReplicatedState implements ReplicatedState {
 
   @Override
   public synchronized CompletableFuture<ClusterState> readLinearizable() {
-    return CompletableFuture.completedFuture(state);
+    return quorum
+        ? CompletableFuture.completedFuture(state)
+        : CompletableFuture.failedFuture(new NotLeaderException("no leader is known"));
+  }
+
+  /** From now on linearizable reads fail. */
+  public synchronized void loseQuorum() {
+    quorum = false;
   }
 
   @Override

@@ -47,9 +47,23 @@ final class FormatGate {
     return open(replica, required(event));
   }
 
-  /** Works like {@link #open(ReplicatedState, Event)}, for a request that is not an event. */
-  static CompletableFuture<Integer> open(ReplicatedState replica, RequiredLevel need) {
+  private static CompletableFuture<Integer> open(ReplicatedState replica, RequiredLevel need) {
     return await(replica, need, System.nanoTime() + WAIT.toNanos());
+  }
+
+  /**
+   * Works like {@link #open(ReplicatedState, Event)}, for a request that any coordinator answers. A
+   * low level may then only mean that this replica lags, or that a new cluster has no leader yet.
+   * The replica therefore catches up first, which fails if there is no leader.
+   */
+  static CompletableFuture<Integer> openOnAnyReplica(ReplicatedState replica, RequiredLevel need) {
+    if (replica.state().members().format() >= need.level()) {
+      return open(replica, need);
+    }
+    return replica
+        .readLinearizable()
+        .orTimeout(Limits.consensus(replica).toMillis(), TimeUnit.MILLISECONDS)
+        .thenCompose(current -> open(replica, need));
   }
 
   /**

@@ -100,10 +100,10 @@ public final class LibraryCommands {
 
   /**
    * Waits briefly until the cluster's format level supports libraries. The result fails if the
-   * level stays too low.
+   * level stays too low, or if there is no leader to confirm it.
    */
   CompletableFuture<Integer> allowed() {
-    return FormatGate.open(replica, LEVEL);
+    return FormatGate.openOnAnyReplica(replica, LEVEL);
   }
 
   /** Returns the library as it is stored, if a job can rely on that file. This method blocks. */
