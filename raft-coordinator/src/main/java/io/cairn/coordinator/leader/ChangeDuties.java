@@ -70,7 +70,8 @@ final class ChangeDuties {
       return true; // A return to a cut takes no checkpoint of the version that it leaves.
     }
     plan.wakeIn(Preparer.RENEW_MILLIS); // the progress of the copies is not an event in the log
-    if (change.phase() == JobChange.Phase.REQUESTED && !isPrepared(plan, change)) {
+    if (change.phase() == JobChange.Phase.REQUESTED
+        && (awaitsSavepoint(change) || !isPrepared(plan, change))) {
       return false;
     }
     if (change instanceof PendingDrain) {
@@ -85,6 +86,15 @@ final class ChangeDuties {
     if (change.job().unfinished().isEmpty()) {
       CheckpointDuties.request(plan, change.job(), change.checkpointKind(), dueMillis);
     }
+  }
+
+  /**
+   * Returns whether the job takes periodic checkpoints while its cut waits for a savepoint. A large
+   * savepoint takes many minutes, in which the job would otherwise commit no output.
+   */
+  private static boolean awaitsSavepoint(JobChange change) {
+    return change.job().unfinished().stream().anyMatch(open -> !open.kind().isProgress())
+        && change.forbids(CheckpointKind.PERIODIC) == null;
   }
 
   /** Returns whether the sources may stop for a move now. */

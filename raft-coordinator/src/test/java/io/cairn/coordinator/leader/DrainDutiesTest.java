@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
@@ -52,6 +53,16 @@ class DrainDutiesTest {
     scenario.request(CheckpointKind.PERIODIC);
     scenario.apply(new AgentEvent.AgentDraining("r1", new AgentId("a1"), true, "ada", 5));
     assertEquals(List.of(), requested(scenario));
+    scenario.ack(1, 0, 1, 2, 3);
+    scenario.complete(1);
+    assertEquals(List.of(CheckpointKind.RELOCATION), requested(scenario));
+  }
+
+  @Test
+  void periodicCheckpointsGoOnWhileItWaitsForASavepoint() {
+    Scenario scenario = draining();
+    scenario.apply(Samples.savepoint(1, "nightly", "r2"));
+    assertEquals(List.of(CheckpointKind.PERIODIC), requested(scenario));
     scenario.ack(1, 0, 1, 2, 3);
     scenario.complete(1);
     assertEquals(List.of(CheckpointKind.RELOCATION), requested(scenario));
