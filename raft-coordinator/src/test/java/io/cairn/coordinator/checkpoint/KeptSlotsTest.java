@@ -232,4 +232,15 @@ class KeptSlotsTest {
     cluster.passing(10).then(overdue);
     assertEquals(UpgradeStatus.ROLLED_BACK, cluster.job("shop").versions().upgrade().status());
   }
+
+  @Test
+  void anUpgradeThatTimesOutWithoutSlotsSaysSo() {
+    SeveralJobs cluster = SeveralJobs.withAgents(4).run(SHOP, "a1").checkpoint("shop");
+    cluster.upgrade("shop", Samples.withJar(SHOP, '2')).cutForUpgrade("shop").drain("a1");
+    long limit = cluster.job("shop").versions().inProgress().request().timeoutMillis();
+
+    cluster.passing(limit).then(new VersionEvent.UpgradeOverdue(cluster.job("shop").id()));
+    String reason = cluster.job("shop").versions().upgrade().reason();
+    assertTrue(reason.startsWith("timed out after " + limit + " ms: 4 slots are needed"), reason);
+  }
 }

@@ -344,7 +344,8 @@ public final class UpgradeSteps {
             : upgrade.request().timeoutMillis();
     String late = "timed out after " + limit + " ms: ";
     if (upgrade.status() == UpgradeStatus.STARTING) {
-      return Verdict.accepted(UpgradeRules.rollBack(state, job, upgrade, late + lacking(job)));
+      String reason = late + lacking(state, job);
+      return Verdict.accepted(UpgradeRules.rollBack(state, job, upgrade, reason));
     }
     String obstacle = obstacle(state, job, upgrade);
     if (obstacle == null && job.unfinishedProgress() == 0) {
@@ -355,11 +356,12 @@ public final class UpgradeSteps {
   }
 
   /** Says how far the new version has come. */
-  private static String lacking(JobState job) {
+  private static String lacking(ClusterState state, JobState job) {
     AttemptState attempt = job.attempt();
     JobGraph graph = job.spec().graph();
     if (attempt == null || !job.status().hasLiveAttempt()) {
-      return "the new version is still " + job.status();
+      String slots = state.hasLevel(RuleLevel.SAFE_CHANGES) ? Slots.lack(state, job, graph) : null;
+      return slots == null ? "the new version is still " + job.status() : slots;
     }
     for (int task = 0; task < graph.taskCount(); task++) {
       if (attempt.tasks().get(task) == null) {
