@@ -116,15 +116,17 @@ final class ScaleMoves {
           job.id());
       return;
     }
-    boolean changed = !graph.equals(old.spec().graph());
+    // A rescale first rolls back an upgrade that is starting, which may have had the same graph.
+    Upgrade rolledBack = to == Phase.UNPROVEN ? old.versions().starting() : null;
+    JobGraph earlier = rolledBack == null ? old.spec().graph() : rolledBack.before().graph();
+    boolean changed = !graph.equals(earlier);
     boolean back = from == Phase.UNPROVEN && changed;
     world.count("rescale " + from + "->" + to + (back ? ", taken back" : ""));
     world.trace("log", "job %s: rescale %s, %s", job.id(), to, graph.parallelism());
     Violation.unless(ALLOWED.get(from).contains(to), "rescale of %s: %s", job.id(), from);
     Violation.unless((to == Phase.UNPROVEN) == changed || back, "%s: %s to %s", job.id(), from, to);
     if (to == Phase.UNPROVEN) {
-      Upgrade rolledBack = old.versions().starting();
-      before.put(job.id(), rolledBack == null ? old.spec().graph() : rolledBack.before().graph());
+      before.put(job.id(), earlier);
     }
     Violation.unless(
         !back || graph.equals(before.get(job.id())),
