@@ -4,6 +4,7 @@ import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.Step;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
@@ -50,6 +51,8 @@ final class Ledger {
   /** The log has been restored. Effects are checked against its last true state meanwhile. */
   private boolean rewound;
 
+  private boolean skipsLostJob;
+
   Ledger(World world, InMemoryBlobStore files, Faults faults) {
     this.world = world;
     this.faults = faults;
@@ -85,6 +88,14 @@ final class Ledger {
 
   boolean isRewound() {
     return rewound;
+  }
+
+  /**
+   * Returns whether an entry of the backup that had never committed has skipped the id of a job
+   * which the log has lost. Cairn does not recover that job; see docs/decisions/restored-logs.md.
+   */
+  boolean skipsLostJob() {
+    return skipsLostJob;
   }
 
   /** The state's hash there. */
@@ -142,7 +153,7 @@ final class Ledger {
       ClusterState next = step.next();
       elapsed = 0;
       if (rewound) {
-        recovers(current, next);
+        recovers(event, current, next);
         current = next;
         continue;
       }
@@ -162,7 +173,12 @@ final class Ledger {
   }
 
   /** The usual checks go on when the jobs do. */
-  private void recovers(ClusterState before, ClusterState after) {
+  private void recovers(Event event, ClusterState before, ClusterState after) {
+    if (event instanceof JobEvent.RestoreJob) {
+      for (long id = before.lastJob() + 1; id < after.lastJob(); id++) {
+        skipsLostJob |= state.job(new JobId(id)) != null;
+      }
+    }
     if (before.oldLog() != null && after.oldLog() == null) {
       rewound = false;
       slots.forEach(KeptSlotsCheck::released);

@@ -77,7 +77,7 @@ final class RestoredLog {
     }
     world.after(world.delay(0, 10_000 * World.MILLI), cluster.eternal(), cluster.faults()::end);
     simulation.until(this::continueJobs);
-    return true;
+    return !ledger.skipsLostJob();
   }
 
   private boolean hasFounders() {
@@ -114,7 +114,7 @@ final class RestoredLog {
 
   /** The operator follows the runbook, and gives the command as early as possible. */
   private String continueJobs() {
-    if (!cluster.ledger().isRewound()) {
+    if (!cluster.ledger().isRewound() || cluster.ledger().skipsLostJob()) {
       return "";
     }
     SimCoordinator leader = cluster.leader();
