@@ -316,6 +316,9 @@ final class Ledger {
   }
 
   private void upgraded(Event event, ClusterState before, ClusterState after) {
+    if (before.agents() != after.agents()) {
+      upgrades.observeSlots(before, after.elapsedMillis());
+    }
     for (JobState job :
         before.jobs() == after.jobs() ? List.<JobState>of() : after.jobs().values()) {
       if (before.job(job.id()) != job) {

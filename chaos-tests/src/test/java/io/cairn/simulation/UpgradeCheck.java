@@ -45,6 +45,9 @@ final class UpgradeCheck {
   /** When the newest upgrade of each job was accepted. */
   private final Map<JobId, Long> requested = new HashMap<>();
 
+  /** When the new version of each job was last seen to wait for slots. */
+  private final Map<JobId, Long> withoutSlots = new HashMap<>();
+
   UpgradeCheck(World world, Faults faults, Cuts cuts, Outputs outputs) {
     this.world = world;
     this.faults = faults;
@@ -238,7 +241,11 @@ final class UpgradeCheck {
             || (event instanceof JobEvent.StopJob stop && stop.mode() == StopMode.CANCEL)
             || (event instanceof JobEvent.RescaleJob && Slots.isWaitingForThem(before, old));
     Violation.unless(
-        !faults.coordinatorsOnly || version != Version.GOOD || byUser || isRefused(upgrade),
+        !faults.coordinatorsOnly
+            || version != Version.GOOD
+            || byUser
+            || isRefused(upgrade)
+            || (event instanceof VersionEvent.UpgradeOverdue && gotSlotsLate(before, job, upgrade)),
         "a good upgrade is rolled back though only coordinators failed: %s",
         upgrade.reason());
     if (old == null || old.versions().starting() == null) {
@@ -256,6 +263,21 @@ final class UpgradeCheck {
         }
       }
     }
+  }
+
+  /** Notes the new versions that have waited for slots in this state, up to this time. */
+  void observeSlots(ClusterState state, long elapsedMillis) {
+    for (JobState job : state.jobs().values()) {
+      if (job.versions().starting() != null && Slots.isWaitingForThem(state, job)) {
+        withoutSlots.put(job.id(), elapsedMillis);
+      }
+    }
+  }
+
+  /** Returns whether the new version got its slots only in the last quarter of its time. */
+  private boolean gotSlotsLate(ClusterState state, JobState job, Upgrade upgrade) {
+    Long waited = withoutSlots.get(job.id());
+    return waited != null && state.elapsedMillis() - waited < upgrade.request().timeoutMillis() / 4;
   }
 
   /** Other jobs and drains may have taken the slots. */
