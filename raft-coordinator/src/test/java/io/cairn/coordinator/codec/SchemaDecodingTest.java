@@ -17,6 +17,7 @@ import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
+import io.cairn.coordinator.checkpoint.event.OldLogEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
@@ -133,6 +134,12 @@ class SchemaDecodingTest {
       state = StateMachine.apply(state, LogCodec.decode(entry)).next();
       decoder.snapshot(snapshot(state));
     }
+    byte[] entry = golden("log-deleted.txt");
+    assertWithin(RuleLevel.OLD_LOGS, decoder.logEntry(entry));
+    var deleted = new OldLogEvent.DeletedCheckpoint(new JobId(1), new CheckpointId(3));
+    assertEquals(
+        List.of(new OldLogEvent.AdoptionEnded("", List.of(deleted))),
+        LogCodec.decode(entry).events());
   }
 
   private void readGoldenFiles() throws IOException {
