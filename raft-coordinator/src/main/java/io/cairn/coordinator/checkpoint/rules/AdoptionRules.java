@@ -165,7 +165,7 @@ final class AdoptionRules {
   /**
    * Forgets the checkpoints that lost entries have deleted, and cancels each job that would start
    * from a checkpoint which is gone. Such a job must have ended, or the deletion would have been
-   * refused. Remaining files become orphans, because the absence of a file must not delete others.
+   * refused. Missing metadata must not cause a deletion, so the remaining files become orphans.
    */
   static ClusterState withoutDeleted(ClusterState state, List<DeletedCheckpoint> deleted) {
     ClusterState next = state;

@@ -141,13 +141,13 @@ public final class NewerCheckpoints {
     return new OldLogEvent.AdoptionEnded("", deleted());
   }
 
-  /** Returns the completed checkpoints and savepoints of all jobs that the store no longer has. */
+  /** Returns the completed checkpoints and savepoints whose metadata is missing from the store. */
   private List<DeletedCheckpoint> deleted() throws IOException {
     List<DeletedCheckpoint> deleted = new ArrayList<>();
     for (JobState job : state.get().jobs().values()) {
       for (CheckpointState checkpoint : job.completed()) {
         String directory = StorePaths.checkpoint(job.id(), checkpoint);
-        // A former leader may rename the pending file just now, so that one is looked for first.
+        // The pending file is checked first, because a former leader may be renaming it.
         if (!store.exists(StorePaths.pending(directory))
             && !store.exists(StorePaths.metadata(directory))) {
           deleted.add(new DeletedCheckpoint(job.id(), checkpoint.id()));
@@ -193,9 +193,9 @@ public final class NewerCheckpoints {
   }
 
   /**
-   * Returns whether all segments with the checkpoint's indexes are gone. A former leader has then
-   * written the pending file after the checkpoint was deleted. If only some are gone, the
-   * checkpoint is damaged, and to skip it would repeat output unnoticed.
+   * Returns whether every segment that holds an index of this checkpoint is missing. A former
+   * leader has then written the pending file after the checkpoint was deleted. If only some are
+   * gone, the checkpoint is damaged, and to skip it would repeat output unnoticed.
    */
   private boolean wasDeleted(Directory directory, Found found) throws IOException {
     StoredMetadata stored = found.metadata();
