@@ -6,7 +6,7 @@
 
   <groupId>io.cairn</groupId>
   <artifactId>cairn</artifactId>
-  <version>0.6.0-SNAPSHOT</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
   <name>Cairn</name>
   <description>A stream processor whose jobs keep running when a coordinator dies.</description>
@@ -55,7 +55,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- Makes the jars reproducible: the time that their entries carry. -->
-    <project.build.outputTimestamp>2026-12-31T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-03T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Dependencies -->
     <archunit.version>1.5.1</archunit.version>
