@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -16,6 +18,7 @@ import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.StorageType;
 import org.apache.hadoop.hdfs.protocol.DatanodeInfo;
 import org.apache.hadoop.hdfs.protocol.LocatedBlock;
+import org.apache.hadoop.ipc.RemoteException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +37,7 @@ final class DataNodeProbes {
   /** This is enough to notice a throttled link. */
   private static final int BYTES = 1 << 20;
 
-  /** A quota is charged with a whole block for each open file. */
+  /** A quota is charged with a whole block for each open file, so a test asks for a small one. */
   private static final long BLOCK_BYTES = 16 << 20;
 
   private static final long SLOW_MILLIS = 1_000;
@@ -51,19 +54,30 @@ final class DataNodeProbes {
 
   private static final Logger LOG = LoggerFactory.getLogger(DataNodeProbes.class);
 
+  /** The directories of which this process has said that tests cannot be written to them. */
+  private static final Set<Path> WARNED = ConcurrentHashMap.newKeySet();
+
+  /** Further warnings would tell nothing new. */
+  private static final int MOST_WARNINGS = 16;
+
+  private final HadoopClient client;
   private final FileSystem fileSystem;
   private final Path directory;
   private final Map<Long, PipelineListener> files;
   private final BadDataNodes bad;
   private final Executor threads;
 
+  /** Whether the NameNode's minimum size of a block is above {@link #BLOCK_BYTES}. */
+  private volatile boolean needsUsualBlocks;
+
   DataNodeProbes(
-      FileSystem fileSystem,
+      HadoopClient client,
       Path root,
       Map<Long, PipelineListener> files,
       BadDataNodes bad,
       Executor threads) {
-    this.fileSystem = fileSystem;
+    this.client = client;
+    this.fileSystem = client.outermost();
     this.directory = new Path(root, DIRECTORY);
     this.files = files;
     this.bad = bad;
@@ -152,11 +166,36 @@ final class DataNodeProbes {
     return probe;
   }
 
+  private FSDataOutputStream create(Path file) throws IOException {
+    HadoopClient.Location at = client.target(file);
+    if (!needsUsualBlocks) {
+      try {
+        return RenamedFiles.create(at.files(), at.path(), BLOCK_BYTES);
+      } catch (RemoteException e) {
+        LOG.debug("the NameNode refuses a test with small blocks", e);
+      }
+    }
+    FSDataOutputStream out =
+        RenamedFiles.create(at.files(), at.path(), at.files().getDefaultBlockSize(at.path()));
+    needsUsualBlocks = true;
+    return out;
+  }
+
+  private void warnOnce(IOException refusal) {
+    if (!Outages.isOutage(refusal) && WARNED.size() < MOST_WARNINGS && WARNED.add(directory)) {
+      LOG.warn(
+          "DataNodes cannot be tested, so bad ones are not avoided; let Cairn write to {}: {}",
+          directory,
+          String.valueOf(refusal.getMessage()).lines().findFirst().orElse(""));
+    }
+  }
+
   /** One test. Its time does not include the calls to the NameNode. */
   private final class Probe implements PipelineListener {
     private final DatanodeInfo node;
     private volatile long begunNanos;
     private volatile long syncedNanos;
+    private volatile boolean allocated;
     private volatile boolean begun;
     private volatile boolean passed;
     private volatile boolean failed;
@@ -170,13 +209,16 @@ final class DataNodeProbes {
       Path file = new Path(directory, UUID.randomUUID().toString());
       HadoopOutput cleanup = null;
       try {
-        FSDataOutputStream out = RenamedFiles.create(fileSystem, file, BLOCK_BYTES);
+        FSDataOutputStream out = create(file);
         cleanup = new HadoopOutput(fileSystem, file, out, null);
         PipelineListener.streamIn(out).ifPresent(stream -> files.put(stream.getFileId(), this));
         out.write(new byte[BYTES]);
         out.hsync();
       } catch (IOException e) {
         failed = begun && !passed;
+        if (!allocated) {
+          warnOnce(e);
+        }
         LOG.debug("the test of the DataNode {} has ended", node, e);
       } finally {
         ended = true;
@@ -194,6 +236,7 @@ final class DataNodeProbes {
         throw new IOException("the DataNode " + node + " has failed its test");
       }
       LocatedBlock offered = nameNode.allocate(List.of(), List.of(node));
+      allocated = true;
       int at =
           Stream.of(offered.getLocations())
               .map(DatanodeInfo::getXferAddr)

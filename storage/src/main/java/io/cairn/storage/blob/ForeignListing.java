@@ -13,8 +13,6 @@ import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.LocatedFileStatus;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.RemoteIterator;
-import org.apache.hadoop.fs.viewfs.ViewFileSystem;
-import org.apache.hadoop.hdfs.DistributedFileSystem;
 import org.apache.hadoop.hdfs.client.HdfsDataInputStream;
 import org.apache.hadoop.hdfs.protocol.HdfsLocatedFileStatus;
 import org.slf4j.Logger;
@@ -43,7 +41,7 @@ final class ForeignListing {
     try {
       entries = entries(files, directory, prefix);
     } catch (FileNotFoundException e) {
-      if (files.getScheme().equals("s3a")) {
+      if ("s3a".equals(files.getUri().getScheme())) {
         // An object store does not distinguish a missing directory from an empty one.
         return List.of();
       }
@@ -55,17 +53,8 @@ final class ForeignListing {
 
   private static List<ForeignFile> entries(FileSystem files, Path directory, String prefix)
       throws IOException {
-    if (files instanceof DistributedFileSystem) {
+    if ("hdfs".equals(files.getUri().getScheme())) {
       return ofHdfs(files, directory, prefix);
-    }
-    if (files instanceof ViewFileSystem) {
-      Path target = files.resolvePath(directory);
-      for (FileSystem mounted : files.getChildFileSystems()) {
-        if (mounted instanceof DistributedFileSystem
-            && mounted.getUri().resolve("/").equals(target.toUri().resolve("/"))) {
-          return ofHdfs(mounted, target, prefix);
-        }
-      }
     }
     List<ForeignFile> entries = new ArrayList<>();
     for (FileStatus status : files.listStatus(directory)) {

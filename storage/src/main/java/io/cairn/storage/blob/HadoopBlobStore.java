@@ -82,6 +82,9 @@ final class HadoopBlobStore implements BlobStore {
           Map.entry("fs.s3a.retry.limit", "4"),
           Map.entry("fs.s3a.retry.throttle.limit", "4"));
 
+  private final HadoopClient client;
+
+  /** Deletions go through the mount table, if there is one, because it protects its links. */
   private final FileSystem fileSystem;
 
   /**
@@ -89,7 +92,7 @@ final class HadoopBlobStore implements BlobStore {
    * is used to read files that contain their own checksums. HDFS checksums are still written for
    * those files, because DataNodes use them to detect and repair corrupt blocks.
    */
-  private final FileSystem unverified;
+  private final HadoopClient unverified;
 
   private final FileWriting writing;
   private final Path root;
@@ -98,21 +101,20 @@ final class HadoopBlobStore implements BlobStore {
 
   private HadoopBlobStore(URI root, Configuration configuration) throws IOException {
     Map<Long, PipelineListener> files = new ConcurrentHashMap<>();
-    WatchedHdfs.Settings clients = new WatchedHdfs.Settings(root, configuration, files);
     this.root = new Path(root);
-    this.fileSystem = clients.open(root);
+    this.client = new HadoopClient(root, configuration, files, true);
+    this.fileSystem = client.outermost();
     try {
-      this.watch = new HdfsWatch(fileSystem, this.root, files);
+      this.watch = new HdfsWatch(client, this.root, files);
       this.writing =
-          fileSystem.getScheme().equals("s3a")
+          root.getScheme().equals("s3a")
               ? new ConditionalObjects(fileSystem)
-              : new RenamedFiles(fileSystem, watch.directories());
-      this.unverified = clients.open(root);
+              : new RenamedFiles(client, watch.directories());
+      this.unverified = new HadoopClient(root, configuration, files, false);
     } catch (IOException | RuntimeException e) {
       fileSystem.close();
       throw e;
     }
-    unverified.setVerifyChecksum(false);
   }
 
   /**
@@ -169,7 +171,8 @@ final class HadoopBlobStore implements BlobStore {
     try {
       FSDataOutputStream out = writing.create(file);
       try {
-        return new HadoopOutput(fileSystem, file, out, watch.watch(file, out));
+        HadoopClient.Location at = client.locate(file);
+        return new HadoopOutput(at.files(), at.path(), out, watch.watch(file, out));
       } catch (IOException e) {
         new HadoopOutput(fileSystem, file, out, null).abort();
         throw e;
@@ -181,12 +184,12 @@ final class HadoopBlobStore implements BlobStore {
 
   @Override
   public BlobInput open(String path) throws IOException {
-    return open(fileSystem, path, resolve(path));
+    return open(client, path, resolve(path));
   }
 
   @Override
   public BlobInput openForeign(String path) throws IOException {
-    return open(fileSystem, path, new Path(root, BlobPath.checkForeign(path)));
+    return open(client, path, new Path(root, BlobPath.checkForeign(path)));
   }
 
   @Override
@@ -194,8 +197,11 @@ final class HadoopBlobStore implements BlobStore {
     return open(unverified, path, resolve(path));
   }
 
-  private BlobInput open(FileSystem reader, String path, Path file) throws IOException {
+  private BlobInput open(HadoopClient through, String path, Path named) throws IOException {
     try {
+      HadoopClient.Location at = through.locate(named);
+      FileSystem reader = at.files();
+      Path file = at.path();
       if (writing instanceof ConditionalObjects) {
         return openObject(reader, file);
       }
@@ -235,7 +241,8 @@ final class HadoopBlobStore implements BlobStore {
   @Override
   public boolean exists(String path) throws IOException {
     try {
-      return fileSystem.exists(resolve(path));
+      HadoopClient.Location at = client.locate(resolve(path));
+      return at.files().exists(at.path());
     } catch (IOException e) {
       throw HadoopFailures.translated(e, path, path);
     }
@@ -275,7 +282,8 @@ final class HadoopBlobStore implements BlobStore {
     Path path = directory.isEmpty() ? root : resolve(directory);
     FileStatus[] statuses;
     try {
-      statuses = fileSystem.listStatus(path);
+      HadoopClient.Location at = client.locate(path);
+      statuses = at.files().listStatus(at.path());
     } catch (FileNotFoundException e) {
       return List.of();
     } catch (IOException e) {
@@ -295,10 +303,8 @@ final class HadoopBlobStore implements BlobStore {
   @Override
   public List<ForeignFile> listForeign(String directory) throws IOException {
     BlobPath.checkDirectory(directory);
-    return ForeignListing.of(
-        fileSystem,
-        directory.isEmpty() ? root : resolve(directory),
-        directory.isEmpty() ? "" : directory + "/");
+    HadoopClient.Location at = client.target(directory.isEmpty() ? root : resolve(directory));
+    return ForeignListing.of(at.files(), at.path(), directory.isEmpty() ? "" : directory + "/");
   }
 
   @Override

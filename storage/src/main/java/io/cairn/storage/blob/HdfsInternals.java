@@ -1,24 +1,32 @@
 package io.cairn.storage.blob;
 
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.net.Socket;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.fs.FilterFileSystem;
+import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.fs.viewfs.InodeTree;
+import org.apache.hadoop.fs.viewfs.ViewFileSystem;
 import org.apache.hadoop.hdfs.DFSClient;
 import org.apache.hadoop.hdfs.DFSOutputStream;
+import org.apache.hadoop.hdfs.ViewDistributedFileSystem;
 import org.apache.hadoop.hdfs.protocol.ClientProtocol;
 import org.apache.hadoop.hdfs.protocol.DatanodeInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The two uses of members of Hadoop's client that are not public. The client has no interface with
- * which to exclude a DataNode. If another version of Hadoop lacks these members, Cairn logs a
- * warning, and the client behaves as Hadoop made it.
+ * The uses of members of Hadoop's client that are not public. The client has no interface with
+ * which to exclude a DataNode, or to look up a path that does not exist yet. If another version of
+ * Hadoop lacks these members, Cairn logs a warning. It fails only where files would not be durable.
  */
 final class HdfsInternals {
   private static final Logger LOG = LoggerFactory.getLogger(HdfsInternals.class);
@@ -70,6 +78,59 @@ final class HdfsInternals {
     } catch (ReflectiveOperationException e) {
       LOG.warn("with this version of Hadoop, a write to a bad DataNode waits for its timeout", e);
     }
+  }
+
+  /** Makes the DataNodes sync each block, even if a site's class has dropped the flag for that. */
+  static void syncBlocks(DFSOutputStream stream) throws IOException {
+    try {
+      field(DFSOutputStream.class, "shouldSyncBlock").setBoolean(stream, true);
+    } catch (ReflectiveOperationException e) {
+      throw unsupported(e);
+    }
+  }
+
+  /** Returns the mount table that a file system is or has. */
+  static Optional<ViewFileSystem> mountTable(FileSystem files) throws IOException {
+    try {
+      Object table =
+          files instanceof ViewDistributedFileSystem
+              ? field(ViewDistributedFileSystem.class, "vfs").get(files)
+              : files;
+      return table instanceof ViewFileSystem view ? Optional.of(view) : Optional.empty();
+    } catch (ReflectiveOperationException e) {
+      throw unsupported(e);
+    }
+  }
+
+  /**
+   * Looks a path up in a mount table, without a call to any server. Returns nothing unless a link
+   * with a single target covers the path.
+   */
+  static Optional<HadoopClient.Location> follow(ViewFileSystem table, Path path)
+      throws IOException {
+    try {
+      InodeTree<?> tree = (InodeTree<?>) field(ViewFileSystem.class, "fsState").get(table);
+      Object found = tree.resolve(path.toUri().getPath(), true);
+      // Hadoop wraps the target of such a link in a filter that prepends the target's path.
+      if (!(field(found.getClass(), "targetFileSystem").get(found)
+          instanceof FilterFileSystem link)) {
+        return Optional.empty();
+      }
+      Path rest = (Path) field(found.getClass(), "remainingPath").get(found);
+      FileSystem target = link.getRawFileSystem();
+      Path whole = Path.mergePaths(new Path(link.getUri()), rest);
+      return Optional.of(new HadoopClient.Location(target, target.makeQualified(whole)));
+    } catch (FileNotFoundException noLink) {
+      return Optional.empty();
+    } catch (ReflectiveOperationException e) {
+      throw unsupported(e);
+    }
+  }
+
+  private static IOException unsupported(ReflectiveOperationException cause) {
+    return new IOException(
+        "this version of Hadoop's client is not supported; use the jars that come with Cairn",
+        cause);
   }
 
   private static Field field(Class<?> type, String name) throws NoSuchFieldException {

@@ -59,6 +59,7 @@ final class HdfsWatch implements AutoCloseable {
   private static final ScheduledThreadPoolExecutor TIMER = timer();
   private static final Executor TESTS = Executors.newCachedThreadPool(HdfsWatch::thread);
 
+  private final HadoopClient client;
   private final FileSystem fileSystem;
   private final Path root;
   private final Map<Long, PipelineListener> files;
@@ -75,12 +76,13 @@ final class HdfsWatch implements AutoCloseable {
   private @Nullable Future<?> ticks;
   private boolean closed;
 
-  HdfsWatch(FileSystem fileSystem, Path root, Map<Long, PipelineListener> files) {
-    this.fileSystem = fileSystem;
+  HdfsWatch(HadoopClient client, Path root, Map<Long, PipelineListener> files) {
+    this.client = client;
+    this.fileSystem = client.outermost();
     this.root = root;
     this.files = files;
     this.directories = new DirectoryLimit(fileSystem.getConf());
-    this.probes = new DataNodeProbes(fileSystem, root, files, bad, TESTS);
+    this.probes = new DataNodeProbes(client, root, files, bad, TESTS);
   }
 
   private static ScheduledThreadPoolExecutor timer() {
@@ -129,16 +131,18 @@ final class HdfsWatch implements AutoCloseable {
     if (stream == null) {
       return null;
     }
+    HdfsInternals.syncBlocks(stream);
+    HadoopClient.Location at = client.target(file);
     int dataUnits =
         stream instanceof DFSStripedOutputStream
-                && fileSystem.getFileStatus(file) instanceof HdfsFileStatus status
+                && at.files().getFileStatus(at.path()) instanceof HdfsFileStatus status
             ? status.getErasureCodingPolicy().getNumDataUnits()
             : 1;
     HdfsWrite write =
         new HdfsWrite(
             bad,
             replication,
-            fileSystem.getDefaultReplication(file),
+            at.files().getDefaultReplication(at.path()),
             dataUnits,
             () -> HdfsInternals.dropFromPipeline(stream, bad::contains));
     files.put(stream.getFileId(), write);

@@ -18,11 +18,11 @@ import org.apache.hadoop.fs.permission.FsPermission;
 final class RenamedFiles implements FileWriting {
   private static final int BUFFER_BYTES = 64 << 10;
 
-  private final FileSystem fileSystem;
+  private final HadoopClient client;
   private final DirectoryLimit directories;
 
-  RenamedFiles(FileSystem fileSystem, DirectoryLimit directories) {
-    this.fileSystem = fileSystem;
+  RenamedFiles(HadoopClient client, DirectoryLimit directories) {
+    this.client = client;
     this.directories = directories;
   }
 
@@ -31,7 +31,7 @@ final class RenamedFiles implements FileWriting {
    * hsync before closing would not be enough, because it syncs only the last block. The test of a
    * single DataNode must not be erasure-coded.
    */
-  static EnumSet<CreateFlag> flagsFor(Path file) {
+  private static EnumSet<CreateFlag> flagsFor(Path file) {
     return EnumSet.of(
         CreateFlag.CREATE,
         file.getParent().getName().equals(DataNodeProbes.DIRECTORY)
@@ -41,7 +41,8 @@ final class RenamedFiles implements FileWriting {
 
   @Override
   public FSDataOutputStream create(Path file) throws IOException {
-    return create(fileSystem, file, fileSystem.getDefaultBlockSize(file));
+    HadoopClient.Location at = client.locate(file);
+    return create(at.files(), at.path(), at.files().getDefaultBlockSize(at.path()));
   }
 
   static FSDataOutputStream create(FileSystem files, Path file, long blockBytes)
@@ -60,6 +61,16 @@ final class RenamedFiles implements FileWriting {
 
   @Override
   public void publish(Path source, Path target) throws IOException {
+    HadoopClient.Location from = client.target(source);
+    HadoopClient.Location to = client.target(target);
+    if (from.files().equals(to.files())) {
+      publish(from.files(), from.path(), to.path());
+    } else {
+      publish(client.outermost(), source, target); // The mount table explains why it refuses.
+    }
+  }
+
+  private void publish(FileSystem fileSystem, Path source, Path target) throws IOException {
     if (!target.getParent().equals(source.getParent())) {
       try {
         directories.observe(fileSystem.getFileStatus(target.getParent()));

@@ -22,7 +22,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.hadoop.conf.Configuration;
-import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.hdfs.protocol.DatanodeInfo;
 import org.apache.hadoop.hdfs.protocol.ExtendedBlock;
@@ -189,7 +188,7 @@ class SickDataNodesIT {
     failing.addAll(hdfs.servers().getDataNodes());
     Map<Long, PipelineListener> files = new ConcurrentHashMap<>();
     URI uri = hdfs.uri(root);
-    try (FileSystem client = new WatchedHdfs.Settings(uri, new Configuration(), files).open(uri)) {
+    try (HadoopClient client = new HadoopClient(uri, new Configuration(), files, true)) {
       DataNodeProbes probes = new DataNodeProbes(client, new Path(uri), files, BAD, Runnable::run);
       List<DatanodeInfo> all = List.of(hdfs.servers().getFileSystem().getDataNodeStats());
       assertFalse(probes.compare(all));
