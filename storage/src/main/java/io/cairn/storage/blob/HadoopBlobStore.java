@@ -137,6 +137,7 @@ final class HadoopBlobStore implements BlobStore {
       if (!root.getScheme().equals("s3a")) {
         KerberosLogin.ensure(configuration);
       }
+      HadoopUser.ensure();
       return new HadoopBlobStore(root, configuration);
     } catch (UnsupportedFileSystemException e) {
       throw missingConnector(root, e);
