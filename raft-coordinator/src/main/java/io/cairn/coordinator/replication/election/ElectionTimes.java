@@ -3,6 +3,7 @@ package io.cairn.coordinator.replication.election;
 import com.alipay.sofa.jraft.util.timer.Timer;
 import io.cairn.coordinator.replication.election.SleepingTimer.Occasion;
 import io.cairn.process.Patience;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
@@ -24,6 +25,7 @@ public final class ElectionTimes {
   private final LongSupplier nanoClock;
   private volatile @Nullable SleepingTimer following;
   private volatile @Nullable SleepingTimer standing;
+  private volatile CompletableFuture<Boolean> released = CompletableFuture.completedFuture(true);
 
   /**
    * The number of failed elections since the last message from a leader. Only the vote timer's
@@ -45,14 +47,30 @@ public final class ElectionTimes {
     this.nanoClock = nanoClock;
   }
 
+  /**
+   * Keeps the timers that are created from now on from firing until {@link #releaseTimers}.
+   *
+   * <p>jraft starts these timers while it is still opening the node, and then lets an only voter
+   * elect itself without looking at the node's state. If a timer has begun or ended an election in
+   * between, jraft throws, and the replica does not open.
+   */
+  public void holdTimers() {
+    released = new CompletableFuture<>();
+  }
+
+  /** Lets the timers fire. One that has become due meanwhile fires at once. */
+  public void releaseTimers() {
+    released.complete(true);
+  }
+
   Timer electionTimer(String name) {
-    SleepingTimer made = new SleepingTimer(name, new Following());
+    SleepingTimer made = new SleepingTimer(name, new Following(), released);
     following = made;
     return made;
   }
 
   Timer voteTimer(String name) {
-    SleepingTimer made = new SleepingTimer(name, new Standing());
+    SleepingTimer made = new SleepingTimer(name, new Standing(), released);
     standing = made;
     return made;
   }

@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.util.timer.Timer;
 import com.alipay.sofa.jraft.util.timer.TimerTask;
 import io.cairn.process.Daemons;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +25,7 @@ final class SleepingTimer implements Timer {
 
   private final ScheduledThreadPoolExecutor thread;
   private final Pace pace;
+  private final CompletableFuture<?> released;
   private @Nullable Waiting newest;
 
   /** The timer's thread while it is running a task, otherwise null. */
@@ -52,6 +54,12 @@ final class SleepingTimer implements Timer {
   }
 
   SleepingTimer(String name, Pace pace) {
+    this(name, pace, CompletableFuture.completedFuture(true));
+  }
+
+  /** Creates a timer that runs no task before {@code released} has completed. */
+  SleepingTimer(String name, Pace pace, CompletableFuture<?> released) {
+    this.released = released;
     this.pace = pace;
     this.thread = new ScheduledThreadPoolExecutor(1, Daemons.named(name));
     thread.setRemoveOnCancelPolicy(true);
@@ -108,6 +116,10 @@ final class SleepingTimer implements Timer {
 
     @Override
     public void run() {
+      if (!released.isDone()) {
+        var unused = released.thenRunAsync(this, thread);
+        return;
+      }
       synchronized (this) {
         if (begun || cancelled) {
           return;

@@ -19,7 +19,7 @@ public final class JraftNodeOptions {
       ReplicaOptions options) {
     options.setFsm(fsm);
     options.setServiceFactory(storages);
-    options.setRaftOptions(raftOptions(settings, options));
+    options.setRaftOptions(raftOptions(settings));
     options.setElectionTimeoutMs(Math.toIntExact(settings.electionTimeout().toMillis()));
     options.setSnapshotIntervalSecs(Math.toIntExact(settings.snapshotInterval().toSeconds()));
     options.setLogUri(storages.files().log().toString());
@@ -36,17 +36,8 @@ public final class JraftNodeOptions {
     return options;
   }
 
-  private static RaftOptions raftOptions(ReplicationSettings settings, ReplicaOptions replica) {
-    RaftOptions options =
-        new RaftOptions() {
-          // The only voter of a cluster elects itself while jraft opens it. If it stepped down in
-          // the middle of that election, jraft would throw and the replica would not open. Until
-          // the replica is open, an election that times out is therefore just repeated.
-          @Override
-          public boolean isStepDownWhenVoteTimedout() {
-            return replica.isOpen();
-          }
-        };
+  private static RaftOptions raftOptions(ReplicationSettings settings) {
+    RaftOptions options = new RaftOptions();
     options.setSync(true); // Sync every append to disk.
     options.setSyncMeta(true); // Sync the term and the vote to disk.
     options.setElectionHeartbeatFactor(settings.heartbeatsPerTimeout());

@@ -80,8 +80,12 @@ final class LeaderLookout implements LeadershipListener, AutoCloseable {
     RaftTimers.register(node, times);
   }
 
-  /** Returns node options whose timeouts come from this lookout. */
+  /**
+   * Returns node options whose timeouts come from this lookout. No timer starts or ends an election
+   * until the options are {@linkplain ReplicaOptions#of attached} to the opened node.
+   */
   ReplicaOptions options(Optional<TlsEngines> tls) {
+    times.holdTimers();
     return new ReplicaOptions(tls, watch, times, deaths::leader);
   }
 

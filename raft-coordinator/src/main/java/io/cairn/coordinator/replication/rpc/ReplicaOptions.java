@@ -82,14 +82,10 @@ public final class ReplicaOptions extends NodeOptions {
         && leader.get().equals(Optional.of(JraftAddresses.address(endpoint)));
   }
 
-  /** Attaches these options to their node. Call this method once the node has been opened. */
+  /** Attaches these options to their node once it has been opened, and lets elections begin. */
   public void of(NodeImpl opened) {
     node = opened;
-  }
-
-  /** Returns whether the node has been opened. */
-  public boolean isOpen() {
-    return node != null;
+    times.releaseTimers();
   }
 
   /** Returns the current election timeout, which is 0 if the leader has been proved dead. */
