@@ -26,7 +26,7 @@ public final class ExitCode {
   /** The process was configured to watch its parent process, and the parent has ended. */
   public static final int PARENT_GONE = 73;
 
-  /** The disk of the Raft log has failed or is full. A restart works once the disk is fixed. */
+  /** The disk of a running coordinator has failed. A restart works once the disk is fixed. */
   public static final int DISK_FAILED = 74;
 
   /**

@@ -45,7 +45,8 @@ public final class CoordinatorMain {
       return switch (e.reason()) {
         case DAMAGED -> ExitCode.DATA_DAMAGED;
         case NEWER_RELEASE -> ExitCode.USAGE;
-        case STORAGE, DIRECTORY_IN_USE, ADDRESS_IN_USE -> ExitCode.DISK_FAILED;
+        // These causes may pass, so the code is one after which supervisors start it again.
+        case OTHER, DIRECTORY_IN_USE, ADDRESS_IN_USE -> ExitCode.FAILED;
       };
     } catch (IOException e) {
       LastLine.print("the coordinator cannot start: " + e.getMessage());

@@ -96,7 +96,7 @@ final class CoordinatorRuns {
         config.self().id(),
         config.dataDir(),
         DiskRoom.ROOM_BYTES >> 20,
-        what.replace("; fix the disk, then start again", ""));
+        what.replaceFirst("; (fix the disk|no damage was found), .*", ""));
     Coordinator waiting = Coordinator.withFullDisk(config);
     try {
       do {

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.replication;
 
 import io.cairn.coordinator.replication.ReplicaStartException.Reason;
+import io.cairn.coordinator.replication.disk.Refusal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -37,7 +38,7 @@ public final class DirectoryLock implements AutoCloseable {
               directory.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     } catch (IOException e) {
       throw new ReplicaStartException(
-          Reason.STORAGE, directory + " cannot be written: " + e.getMessage(), e);
+          Reason.OTHER, directory + " cannot be written: " + Refusal.cause(e), e);
     }
     DirectoryLock lock = new DirectoryLock(channel);
     try {
@@ -49,7 +50,7 @@ public final class DirectoryLock implements AutoCloseable {
     } catch (IOException e) {
       lock.close();
       throw new ReplicaStartException(
-          Reason.STORAGE, directory + " cannot be locked: " + e.getMessage(), e);
+          Reason.OTHER, directory + " cannot be locked: " + Refusal.cause(e), e);
     }
     lock.close();
     throw new ReplicaStartException(

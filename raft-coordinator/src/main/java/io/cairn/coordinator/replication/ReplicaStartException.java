@@ -10,9 +10,9 @@ public final class ReplicaStartException extends Exception {
     DIRECTORY_IN_USE,
     /** The Raft address cannot be bound. */
     ADDRESS_IN_USE,
-    /** The disk is full, read-only or failing. */
-    STORAGE,
-    /** Stored data is missing or corrupt. The replica must be rebuilt from the others. */
+    /** Something else is in the way, such as a full disk. No damage has been found. */
+    OTHER,
+    /** Stored data is proven to be missing or corrupt. The replica must be rebuilt. */
     DAMAGED,
     /** The data was written by a newer release, in a format that this release cannot read. */
     NEWER_RELEASE

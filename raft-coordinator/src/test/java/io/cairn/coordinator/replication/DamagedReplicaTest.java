@@ -1,13 +1,22 @@
 package io.cairn.coordinator.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.alipay.sofa.jraft.conf.ConfigurationManager;
+import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
+import com.alipay.sofa.jraft.option.LogStorageOptions;
+import com.alipay.sofa.jraft.option.RaftOptions;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.replication.ReplicaStartException.Reason;
+import io.cairn.coordinator.replication.disk.GuardedLogStorage;
+import io.cairn.coordinator.replication.disk.OpenFailures;
+import io.cairn.coordinator.replication.disk.ReplicaFiles;
 import io.cairn.coordinator.replication.node.JraftReplicatedState;
 import io.cairn.coordinator.replication.node.TestCluster;
 import java.io.IOException;
@@ -90,8 +99,7 @@ class DamagedReplicaTest {
     return copy;
   }
 
-  /** Why it refuses to start; empty when it started with all that it had. */
-  private Optional<String> start(Path directory, long sum) {
+  private JraftReplicatedState started(Path directory) throws ReplicaStartException {
     ReplicationSettings settings =
         new ReplicationSettings(
             cluster.membership("c1"),
@@ -100,13 +108,17 @@ class DamagedReplicaTest {
             Duration.ofMillis(300),
             Duration.ofMillis(100),
             Duration.ZERO);
+    return TestCluster.started(
+        () ->
+            new JraftReplicatedState(
+                settings, (what, cause) -> System.err.println("halt: " + what)));
+  }
+
+  /** Why it refuses to start; empty when it started with all that it had. */
+  private Optional<String> start(Path directory, long sum) {
     JraftReplicatedState replica;
     try {
-      replica =
-          TestCluster.started(
-              () ->
-                  new JraftReplicatedState(
-                      settings, (what, cause) -> System.err.println("halt: " + what)));
+      replica = started(directory);
     } catch (ReplicaStartException e) {
       String line = String.valueOf(e.getMessage());
       assertEquals(Reason.DAMAGED, e.reason(), line);
@@ -190,6 +202,66 @@ class DamagedReplicaTest {
   @Test
   void withoutDamageItStarts() {
     sums.forEach((directory, sum) -> assertEquals(Optional.empty(), start(directory, sum)));
+  }
+
+  @Test
+  void aLogThatAnotherUserHasLockedIsNotCalledDamaged() throws Exception {
+    Path copy = CopiedDirectory.copy(inTables, root.resolve("locked"));
+    GuardedLogStorage other =
+        new GuardedLogStorage(new ReplicaFiles(copy), new RaftOptions(), new OpenFailures());
+    LogStorageOptions options = new LogStorageOptions();
+    options.setGroupId("other");
+    options.setConfigurationManager(new ConfigurationManager());
+    options.setLogEntryCodecFactory(LogEntryV2CodecFactory.getInstance());
+    assertTrue(other.init(options));
+    try {
+      assertRefusedWithoutDamage(copy, "log/LOCK");
+    } finally {
+      other.shutdown();
+    }
+    assertEquals(Optional.empty(), start(copy, sums.get(inTables)));
+  }
+
+  @Test
+  void anUnknownExceptionIsNamedAndNotCalledDamage() throws Exception {
+    Path copy = CopiedDirectory.copy(behindSnapshot, root.resolve("stranger"));
+    Path stranger = Files.createDirectory(copy.resolve("snapshot/snapshot_old"));
+    assertRefusedWithoutDamage(copy, "NumberFormatException");
+    Files.delete(stranger);
+    assertEquals(Optional.empty(), start(copy, sums.get(behindSnapshot)));
+  }
+
+  /** Permissions do not stop root, but a link to itself or to nothing stops everybody. */
+  @Test
+  void aFileThatCannotBeReachedIsNotCalledMissing() throws Exception {
+    Path copy = CopiedDirectory.copy(behindSnapshot, root.resolve("unreachable"));
+    Path aside = root.resolve("aside");
+    for (Path file :
+        List.of(
+            copy.resolve("vote"),
+            copy.resolve("log"),
+            copy.resolve("log/CURRENT"),
+            log(copy, ".sst", new Random(SEED)),
+            snapshot(copy, "__raft_snapshot_meta"),
+            snapshot(copy, "cluster-state"))) {
+      Files.move(file, aside);
+      for (Path target : List.of(file, root.resolve("not-mounted"))) {
+        Files.createSymbolicLink(file, target);
+        assertRefusedWithoutDamage(copy, file.toString());
+        Files.delete(file);
+      }
+      Files.move(aside, file);
+    }
+    assertEquals(Optional.empty(), start(copy, sums.get(behindSnapshot)));
+  }
+
+  private void assertRefusedWithoutDamage(Path directory, String cause) {
+    ReplicaStartException refused =
+        assertThrows(ReplicaStartException.class, () -> started(directory).close(), cause);
+    String line = String.valueOf(refused.getMessage());
+    assertEquals(Reason.OTHER, refused.reason(), line);
+    assertTrue(line.contains(cause) && line.contains("keep " + directory), line);
+    assertFalse(line.contains("restore") || line.contains("\n"), line);
   }
 
   @Test

@@ -66,21 +66,22 @@ public final class GuardedLogStorage extends RocksDBLogStorage {
     } catch (DamageException e) {
       refusals.add(Refusal.damage(e));
     } catch (IOException e) {
-      refusals.add(Refusal.of(files.watermark() + " cannot be read", e));
+      refusals.add(Refusal.of("the Raft log in " + files.log() + " cannot be checked", e));
     }
     shutdown(); // jraft does not close a storage that failed to open.
     return false;
   }
 
-  /** Returns whether RocksDB can read the files without hanging. See {@link RecordKinds}. */
+  /** Looks for damage that would make RocksDB hang, or that it would not report as damage. */
   private boolean canBeRead() {
     try {
+      LogDiagnosis.requireManifest(files.log());
       RecordKinds.check(files.log());
       return true;
     } catch (DamageException e) {
       refusals.add(Refusal.damage(e));
     } catch (IOException e) {
-      refusals.add(Refusal.disk("the Raft log in " + files.log() + " cannot be read: " + e));
+      refusals.add(Refusal.of("the Raft log in " + files.log() + " cannot be read", e));
     }
     return false;
   }
@@ -166,7 +167,7 @@ public final class GuardedLogStorage extends RocksDBLogStorage {
         });
   }
 
-  private LogEntry entry(long index) throws DamageException {
+  private LogEntry entry(long index) throws DamageException, IOException {
     try {
       byte[] bytes = getValueFromRocksDB(getKeyBytes(index));
       if (bytes == null) {
@@ -178,7 +179,10 @@ public final class GuardedLogStorage extends RocksDBLogStorage {
       }
       return entry;
     } catch (RocksDBException e) {
-      throw damaged(index, "cannot be read: " + e.getMessage());
+      if (LogDiagnosis.provesDamage(e)) {
+        throw damaged(index, "cannot be read: " + LogDiagnosis.reason(e));
+      }
+      throw new IOException("entry " + index + " cannot be read: " + LogDiagnosis.reason(e), e);
     }
   }
 

@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -37,10 +38,17 @@ public final class GuardedSnapshotStorage extends LocalSnapshotStorage {
   @Override
   public boolean init(@Nullable Void unused) {
     if (!super.init(null)) {
-      refusals.add(Refusal.disk(files.snapshots() + " cannot be read or written"));
+      refusals.add(
+          new Refusal(
+              Refusal.Kind.OTHER,
+              files.snapshots()
+                  + " cannot be created, or an obsolete snapshot in it cannot be deleted; an"
+                  + " earlier line of the log has the cause"));
       return false;
     }
     try {
+      // jraft finds no snapshot in a directory that it cannot list.
+      Files.newDirectoryStream(files.snapshots()).close();
       check(getLastSnapshotIndex());
       return true;
     } catch (DamageException e) {

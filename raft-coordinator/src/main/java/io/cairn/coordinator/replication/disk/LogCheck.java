@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.conf.ConfigurationManager;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
+import java.io.IOException;
 import java.nio.file.Path;
 
 /**
@@ -31,9 +32,10 @@ final class LogCheck {
     /**
      * Returns the entry at an index.
      *
-     * @throws DamageException if the entry is missing or unreadable
+     * @throws DamageException if the entry is missing or corrupt
+     * @throws IOException if the entry cannot be read for another reason
      */
-    LogEntry read(long index) throws DamageException;
+    LogEntry read(long index) throws DamageException, IOException;
   }
 
   /**
@@ -44,7 +46,7 @@ final class LogCheck {
    * @return the id of the last entry, or index 0 and term 0 if the log is empty
    */
   LogId check(long first, long last, LogWatermark.Mark mark, ConfigurationManager configurations)
-      throws DamageException {
+      throws DamageException, IOException {
     // If the leader has sent a snapshot, the log may begin at an index beyond the mark. The
     // snapshot then covers the marked entry, so the mark is ignored.
     boolean markCounts = first <= mark.index();

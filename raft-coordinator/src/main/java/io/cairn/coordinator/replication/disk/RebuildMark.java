@@ -1,7 +1,6 @@
 package io.cairn.coordinator.replication.disk;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -26,8 +25,8 @@ public final class RebuildMark {
   }
 
   /** Checks whether the file exists. Call this after {@link ReplicaFiles#prepare}. */
-  public void load() {
-    here = Files.exists(file);
+  public void load() throws IOException {
+    here = ReplicaFiles.exists(file);
   }
 
   /** Returns whether the marker exists. If it does, the replica must not vote. */

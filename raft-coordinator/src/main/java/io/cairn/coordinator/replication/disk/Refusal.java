@@ -2,6 +2,7 @@ package io.cairn.coordinator.replication.disk;
 
 import io.cairn.encoding.format.NewerFormatException;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 
 /**
  * The reason why a replica refused to open its stored log, vote or snapshot.
@@ -14,8 +15,8 @@ public record Refusal(Kind kind, String what) {
   public enum Kind {
     /** Stored data is missing or corrupt. The replica must be rebuilt from the other replicas. */
     DAMAGED,
-    /** The disk cannot be used at the moment. */
-    DISK,
+    /** The files cannot be used at the moment, and nothing shows that they are damaged. */
+    OTHER,
     /** The data is intact, but was written by a newer release. */
     NEWER
   }
@@ -33,10 +34,13 @@ public record Refusal(Kind kind, String what) {
   public static Refusal of(String what, IOException e) {
     return e instanceof NewerFormatException
         ? new Refusal(Kind.NEWER, String.valueOf(e.getMessage()))
-        : disk(what + ": " + e);
+        : new Refusal(Kind.OTHER, what + ": " + cause(e));
   }
 
-  static Refusal disk(String what) {
-    return new Refusal(Kind.DISK, what);
+  /** Describes a failure. Java's message for a lack of permission is only the file's name. */
+  public static String cause(IOException e) {
+    return e instanceof AccessDeniedException
+        ? e.getMessage() + ": permission denied"
+        : e.toString();
   }
 }

@@ -1,8 +1,15 @@
 package io.cairn.coordinator.replication.disk;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.AccessMode;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Names the files in a replica's directory, and creates them for a new replica. They are created in
@@ -56,8 +63,8 @@ public record ReplicaFiles(Path directory) {
    * @throws IOException if the disk cannot be read or written
    */
   public void prepare(boolean founds) throws DamageException, IOException {
-    if (!Files.exists(vote())) {
-      if (Files.exists(log()) || Files.exists(watermark()) || Files.exists(snapshots())) {
+    if (!exists(vote())) {
+      if (exists(log()) || exists(watermark()) || exists(snapshots())) {
         throw new DamageException(
             "the file " + vote() + " (term and vote) is missing, but there is a log");
       }
@@ -68,14 +75,64 @@ public record ReplicaFiles(Path directory) {
       VoteFile.write(vote(), VoteFile.NONE);
     }
     boolean hasVoted = VoteFile.read(vote()).term() > 0;
-    if (!Files.exists(watermark())) {
-      if (hasVoted || Files.exists(log()) || Files.exists(snapshots())) {
+    if (!exists(watermark())) {
+      if (hasVoted || exists(log()) || exists(snapshots())) {
         throw new DamageException("the file " + watermark() + " (end of the log) is missing");
       }
       LogWatermark.create(watermark());
     }
-    if (hasVoted && !Files.isDirectory(log())) {
+    if (hasVoted && !exists(log())) {
       throw new DamageException("the Raft log " + log() + " is missing");
+    }
+    // The replica would open without these rights, and then halt as if its disk had failed.
+    for (Path written : List.of(directory, snapshots())) {
+      if (exists(written)) {
+        written.getFileSystem().provider().checkAccess(written, AccessMode.READ, AccessMode.WRITE);
+      }
+    }
+  }
+
+  /** Reads all files of the replica to their ends, and throws if that fails for one of them. */
+  public void requireReadable() throws IOException {
+    for (Path path : List.of(vote(), watermark(), log(), snapshots())) {
+      read(path);
+    }
+  }
+
+  private static void read(Path path) throws IOException {
+    if (!exists(path)) {
+      return;
+    }
+    if (Files.isDirectory(path)) {
+      try (DirectoryStream<Path> children = Files.newDirectoryStream(path)) {
+        for (Path child : children) {
+          read(child);
+        }
+      } catch (DirectoryIteratorException e) {
+        throw new IOException(path + " cannot be listed: " + e.getCause(), e);
+      }
+    } else if (Files.isRegularFile(path)) {
+      try (InputStream in = Files.newInputStream(path)) {
+        in.transferTo(OutputStream.nullOutputStream());
+      }
+    }
+  }
+
+  /**
+   * Returns whether a file exists. Unlike {@link Files#exists}, it does not take a file that cannot
+   * be looked at for a missing one.
+   *
+   * @throws IOException if the answer is unknown, as for a link to a disk that is not mounted
+   */
+  static boolean exists(Path path) throws IOException {
+    try {
+      path.getFileSystem().provider().checkAccess(path);
+      return true;
+    } catch (NoSuchFileException e) {
+      if (Files.isSymbolicLink(path)) {
+        throw new IOException(path + " is a link whose target is not there", e);
+      }
+      return false;
     }
   }
 }

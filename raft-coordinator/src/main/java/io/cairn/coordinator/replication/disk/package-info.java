@@ -8,7 +8,7 @@
  * cast. Raft relies on what a majority has acknowledged, so two replicas that restart with lost
  * data could elect a leader that lacks committed entries. Any sign of lost data therefore causes a
  * {@link io.cairn.coordinator.replication.disk.DamageException}, and an administrator must rebuild
- * the replica from the others.
+ * the replica from the others. A file that cannot be read is no such sign.
  *
  * <p>Begin reading at {@link io.cairn.coordinator.replication.disk.ReplicaFiles}, and then {@link
  * io.cairn.coordinator.replication.disk.GuardedLogStorage}.
