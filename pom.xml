@@ -125,6 +125,8 @@
     <!-- Side by side, as most tests wait most of the time. -->
     <cairn.test.forks>2</cairn.test.forks>
     <cairn.test.heap>512m</cairn.test.heap>
+    <!-- What a test class prints and logs goes to the file CLASS-output.txt beside its report. -->
+    <cairn.test.quiet>true</cairn.test.quiet>
     <!--
       Short tests are over before the optimising compiler, or G1, pays for the time it takes. With the
       default MetaspaceSize, loading classes alone would cause several full collections.
@@ -1008,6 +1010,7 @@
           <configuration>
             <argLine>-Xmx${cairn.test.heap} ${cairn.test.compiler} -XX:+ExitOnOutOfMemoryError -Dcom.google.protobuf.use_unsafe_pre22_gencode=true -Dsofa.middleware.log.disable=true ${cairn.test.pool} ${cairn.test.args}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <redirectTestOutputToFile>${cairn.test.quiet}</redirectTestOutputToFile>
             <excludedGroups>${cairn.excluded.tags}</excludedGroups>
             <forkCount>${cairn.test.forks}</forkCount>
             <forkedProcessTimeoutInSeconds>${cairn.module.timeout.seconds}</forkedProcessTimeoutInSeconds>
@@ -1034,6 +1037,7 @@
             <skipTests>${skipTests}</skipTests>
             <argLine>-Xmx${cairn.test.heap} ${cairn.test.compiler} -XX:+ExitOnOutOfMemoryError -Dcom.google.protobuf.use_unsafe_pre22_gencode=true -Dsofa.middleware.log.disable=true ${cairn.test.pool} ${cairn.test.args}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <redirectTestOutputToFile>${cairn.test.quiet}</redirectTestOutputToFile>
             <excludedGroups>${cairn.excluded.tags}</excludedGroups>
             <forkCount>${cairn.test.forks}</forkCount>
             <forkedProcessTimeoutInSeconds>${cairn.module.timeout.seconds}</forkedProcessTimeoutInSeconds>
@@ -1201,12 +1205,13 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- .ci/lint calls both executions. They would take a third of the time of a build. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-checkstyle-plugin</artifactId>
         <executions>
           <execution>
             <id>checkstyle-main</id>
-            <phase>verify</phase>
+            <phase>none</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -1219,7 +1224,7 @@
           </execution>
           <execution>
             <id>checkstyle-test</id>
-            <phase>verify</phase>
+            <phase>none</phase>
             <goals>
               <goal>check</goal>
             </goals>

@@ -92,6 +92,8 @@ report() {
   all_passed || code=1
   if [ "$code" -ne 0 ]; then
     test_reports grep -hE -A 8 '<<< (FAILURE|ERROR)!$' | cut -c 1-300 | head -n 200 || true
+    test_reports grep -lE '<<< (FAILURE|ERROR)!$' | sed 's/\.txt$/-output.txt/' \
+      | xargs -r ls 2>/dev/null | sed 's/^/Output of a failed test: /' || true
     find . -path '*/target/failed-tests/*' -type d -prune -printf 'Logs of a failed test: %p\n'
   fi
   exit "$code"

@@ -1,6 +1,5 @@
 package io.cairn.chaos;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
@@ -9,9 +8,9 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import io.cairn.process.launch.Jvm;
 import io.cairn.process.launch.Launch;
 import io.cairn.servers.junit.FailedTestLogs;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** Runs tests that fail, and that know nothing of the extension, and looks at what they leave. */
 final class FailedTestLogsTest {
@@ -129,6 +130,7 @@ final class FailedTestLogsTest {
             "dynamic\n"),
         files);
     assertTrue(printed.contains("are in " + kept.resolve("Tests.bFails")), printed);
+    assertTrue(printed.contains(getClass().getName() + "*-output.txt"), printed);
   }
 
   @Test
@@ -138,23 +140,22 @@ final class FailedTestLogsTest {
     assertTrue(printed.contains("are in " + kept.resolve("BrokenSetUp")), printed);
   }
 
-  /** Returns what was printed. */
+  /** Returns the stack traces of the failures, which Maven would print. */
   private String run(Class<?> tests) {
-    PrintStream out = System.out;
-    ByteArrayOutputStream printed = new ByteArrayOutputStream();
-    System.setOut(new PrintStream(printed, true, UTF_8));
-    try {
-      LauncherFactory.create()
-          .execute(
-              LauncherDiscoveryRequestBuilder.request()
-                  .selectors(selectClass(tests))
-                  .configurationParameter("junit.jupiter.conditions.deactivate", "*Disabled*")
-                  .configurationParameter(FailedTestLogs.DIRECTORY, kept.toString())
-                  .build());
-    } finally {
-      System.setOut(out);
+    SummaryGeneratingListener results = new SummaryGeneratingListener();
+    LauncherFactory.create()
+        .execute(
+            LauncherDiscoveryRequestBuilder.request()
+                .selectors(selectClass(tests))
+                .configurationParameter("junit.jupiter.conditions.deactivate", "*Disabled*")
+                .configurationParameter(FailedTestLogs.DIRECTORY, kept.toString())
+                .build(),
+            results);
+    StringWriter printed = new StringWriter();
+    for (TestExecutionSummary.Failure failure : results.getSummary().getFailures()) {
+      failure.getException().printStackTrace(new PrintWriter(printed));
     }
-    return printed.toString(UTF_8);
+    return printed.toString();
   }
 
   private Map<String, String> keptFiles() throws IOException {

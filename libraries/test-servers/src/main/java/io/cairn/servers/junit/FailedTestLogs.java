@@ -19,9 +19,12 @@ import org.junit.jupiter.api.extension.TestWatcher;
 import org.opentest4j.TestAbortedException;
 
 /**
- * A JUnit extension that keeps the logs of a failed test's child processes. It copies them to the
- * directory {@code target/failed-tests/CLASS.METHOD} and prints that path. This works even if the
- * directories of those processes have already been deleted.
+ * A JUnit extension that says where the logs of a failed test are. The build sends all that a test
+ * prints to a file, so the extension adds its note to the failure, below the stack trace.
+ *
+ * <p>It also keeps the logs of the test's child processes. It copies them to the directory {@code
+ * target/failed-tests/CLASS.METHOD}. This works even if the directories of those processes have
+ * already been deleted.
  *
  * <p>The logs are those of the processes that were started by the test or by the set-up of its
  * class, including their descendants. Processes that are still running from earlier tests are
@@ -73,7 +76,9 @@ public final class FailedTestLogs
 
   @Override
   public void testFailed(ExtensionContext context, @Nullable Throwable cause) {
-    keep(context);
+    if (cause != null) {
+      keep(context, cause);
+    }
     forget(context);
   }
 
@@ -102,7 +107,7 @@ public final class FailedTestLogs
 
   private static void keepUnlessAborted(ExtensionContext context, Throwable thrown) {
     if (!(thrown instanceof TestAbortedException)) {
-      keep(context);
+      keep(context, thrown);
     }
   }
 
@@ -111,24 +116,36 @@ public final class FailedTestLogs
         Objects.requireNonNullElseGet(before.remove(context.getUniqueId()), LOGS::links));
   }
 
-  private static void keep(ExtensionContext context) {
+  private static void keep(ExtensionContext context, Throwable failure) {
     String root = context.getConfigurationParameter(DIRECTORY).orElse("target/failed-tests");
-    String name = name(context);
-    Path target = Path.of(root, name).toAbsolutePath();
+    Path target = Path.of(root, name(context)).toAbsolutePath();
+    String note = "The output of this test is in " + outputOf(context) + ".";
     try {
       if (LOGS.copyTo(target) > 0) {
-        System.out.println(name + " has failed. The logs of its processes are in " + target);
+        note += " The logs of its processes are in " + target;
       }
     } catch (IOException e) {
-      System.out.println(name + " has failed. Its logs cannot be copied to " + target + ": " + e);
+      note += " The logs of its processes cannot be copied to " + target + ": " + e;
     }
+    failure.addSuppressed(new Logs(note));
+  }
+
+  /** Returns a pattern for the file that Maven writes, whose name may include a stage of CI. */
+  private static String outputOf(ExtensionContext context) {
+    String outermost = declared(context).getRequiredTestClass().getName().split("\\$", -1)[0];
+    String reports = outermost.endsWith("IT") ? "failsafe-reports" : "surefire-reports";
+    return Path.of("target", reports, outermost).toAbsolutePath() + "*-output.txt";
+  }
+
+  /** Returns the nearest context with a class. A dynamic test has neither class nor method. */
+  private static ExtensionContext declared(ExtensionContext context) {
+    return context.getTestClass().isPresent()
+        ? context
+        : declared(context.getParent().orElseThrow());
   }
 
   private static String name(ExtensionContext context) {
-    ExtensionContext declared = context;
-    while (declared.getTestClass().isEmpty()) { // A dynamic test has neither class nor method.
-      declared = declared.getParent().orElseThrow();
-    }
+    ExtensionContext declared = declared(context);
     return declared.getRequiredTestClass().getSimpleName()
         + declared.getTestMethod().map(method -> "." + method.getName()).orElse("")
         + INVOCATION
@@ -136,5 +153,12 @@ public final class FailedTestLogs
             .results()
             .map(number -> "-" + number.group(1))
             .collect(Collectors.joining());
+  }
+
+  /** Carries the note, and has no stack trace of its own. */
+  private static final class Logs extends Exception {
+    Logs(String note) {
+      super(note, null, false, false);
+    }
   }
 }
