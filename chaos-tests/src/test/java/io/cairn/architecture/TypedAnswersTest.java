@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
  * <p>A class breaks the rule if it sends an untyped request. It also breaks the rule if it has a
  * way to the API, and reads a JSON field whose name occurs in an answer.
  */
+@Tag("slow")
 class TypedAnswersTest {
   private static final Path ROOT = Path.of("..");
   private static final String CLI_TESTS = "admin/cli/src/test/java/io/cairn/cli/";

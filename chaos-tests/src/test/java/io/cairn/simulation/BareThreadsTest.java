@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the job of {@link BareWalk} on real threads. */
+@Tag("slow")
 class BareThreadsTest {
   private final CommittedCounts output = new CommittedCounts();
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 /**
  * The trial that the manual shows, and those of windows. {@code NoFalseAlarmIT} tries all examples.
  */
+@Tag("slow")
 class ExamplesUnderFailuresTest {
   @Test
   void wordCount() throws Exception {

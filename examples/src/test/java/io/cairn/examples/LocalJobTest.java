@@ -25,6 +25,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -159,6 +160,7 @@ class LocalJobTest {
   }
 
   @Test
+  @Tag("slow")
   void outputOfAnEndlessJobComesWithCheckpointsAndAllOfItWhenItIsDrained() throws Exception {
     try (LocalJob running = LocalJob.start(numbers(0, 2_000, -1), Map.of())) {
       while (committed().isEmpty()) {

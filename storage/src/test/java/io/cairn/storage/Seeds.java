@@ -9,7 +9,7 @@ public final class Seeds {
 
   /** A random source whose seed was printed. */
   public static Random newRandom() {
-    long seed = Long.getLong("cairn.test.seed", System.nanoTime());
+    long seed = Long.getLong("cairn.test.seed", new Random().nextLong(Long.MAX_VALUE / 2));
     System.out.println(
         "seed " + seed + " (replay: -Dcairn.test.args=-Dcairn.test.seed=" + seed + ")");
     return new Random(seed);

@@ -11,12 +11,14 @@ import io.cairn.storage.state.IncompatibleStateException;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What the coordinators get of an exception, and what a viewer sees of that. */
 class StackTracesTest {
-  private static final String CANARY = "canary" + System.nanoTime();
+  private static final String CANARY =
+      "canary" + new Random().nextLong(Long.MAX_VALUE / 2, Long.MAX_VALUE);
 
   private static <T extends Throwable> T thrownBy(T thrown, String... classes) {
     thrown.setStackTrace(

@@ -13,10 +13,12 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The runtime names a key function that gives two keys for one record. */
+@Tag("slow")
 class ChangingKeysTest {
   record Visit(long number, DayOfWeek day) {}
 

@@ -13,10 +13,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The jar has the examples of commit 80786f0, compiled against the API of that commit. */
+@Tag("slow")
 class OldJobsTest {
   private static final String EXAMPLES = "io.cairn.examples.";
 

@@ -28,9 +28,11 @@ import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whole jobs, from a source that is out of order to the end of time. */
+@Tag("slow")
 class WindowsTest {
   private static final long CLICKS = 20_000;
 

@@ -30,9 +30,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests sliding windows with many panes. A record is its own timestamp, and its parity the key. */
+@Tag("slow")
 class LongSlidingWindowsTest {
   private static final SideOutput<Long> LATE = new SideOutput<>("late", longs());
   private static final long EARLY_MILLIS = 1_000;

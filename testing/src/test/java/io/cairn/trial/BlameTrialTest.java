@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The trial names the culprit and its mistake, and suspects nothing else. */
+@Tag("slow")
 class BlameTrialTest {
 
   private static void assertBlamesOnly(JobTrial trial, String reason, String cure) {
@@ -79,7 +80,6 @@ class BlameTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void aBufferInAFieldIsNamedWhicheverTaskDies() {
     Job job =
         writing(
@@ -114,7 +114,6 @@ class BlameTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void aFieldThatAllKeysShareIsNamed() {
     assertBlamesOnly(
         JobTrial.of(around(Reminders::new)),
@@ -128,7 +127,6 @@ class BlameTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void callsWithoutOrderAreNamed() {
     Job job =
         writing(

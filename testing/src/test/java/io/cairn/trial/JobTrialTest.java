@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An honest job passes, and each usual mistake is found and named. */
+@Tag("slow")
 class JobTrialTest {
   private static final int RECORDS = 300;
 
@@ -94,7 +95,6 @@ class JobTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void anOperatorThatReadsTheClockIsNamed() {
     assertFound(
         job(
@@ -108,7 +108,6 @@ class JobTrialTest {
   private static final AtomicLong SEEN = new AtomicLong();
 
   @Test
-  @Tag("slow")
   void stateInAStaticFieldIsNamed() {
     assertFound(
         job(
@@ -119,7 +118,6 @@ class JobTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void stateInAFieldIsNamed() {
     assertFound(
         job(
@@ -164,7 +162,6 @@ class JobTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void aSourceThatForgetsItsPositionIsNamed() {
     assertFound(
         job(Forgetful::new, JobTrialTest::honest, null),

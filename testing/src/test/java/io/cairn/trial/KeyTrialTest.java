@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A key that depends on more than its record is named, unless that does no harm. */
+@Tag("slow")
 public class KeyTrialTest {
 
   /** Is set only in the process of the test. */
@@ -129,7 +130,6 @@ public class KeyTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void theHashOfAnEnumIsNamed() {
     assertBlames(
         trial("hash"),

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A trial finds state that a rescale breaks, and passes jobs that only look as if they had any. */
+@Tag("slow")
 class RescaleTrialTest {
   record Count(long key, long count) {}
 
@@ -67,7 +68,6 @@ class RescaleTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void unionStateOfWhichEachTaskKeepsItsOwnKeysPasses() throws Exception {
     Proof proof = JobTrial.of(counting(Redistribution.UNION, true)).runs(1).check();
     assertEquals(List.of(), proof.notes());
@@ -146,7 +146,6 @@ class RescaleTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void aSumThatEveryNewTaskInheritsIsBlamed() {
     assertBlames(
         withoutKills(summing(1, Redistribution.UNION, RescaleTrialTest::sumOf)),
@@ -155,7 +154,6 @@ class RescaleTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void stateThatBreaksOnlyWhenScalingDownIsBlamed() {
     assertBlames(
         withoutKills(summing(2, Redistribution.SPLIT, parts -> parts.get(0))),
@@ -180,7 +178,6 @@ class RescaleTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void outputThatDependsOnTheParallelismPassesWithANote() throws Exception {
     assertPassesWithNote(
         around(keyed(context -> (key, number) -> number + " in task " + context.instance())),

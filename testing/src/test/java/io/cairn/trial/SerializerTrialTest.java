@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A trial finds serializers that lose data, and records that change without being copied. */
+@Tag("slow")
 class SerializerTrialTest {
   private static final String OF_STATE = "the serializer of state 'kept' of operator 'suspect'";
 
@@ -100,13 +101,11 @@ class SerializerTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void aDroppedFieldOfAClassWithoutEqualsIsNamed() {
     assertBlames(withoutKills(tallies(tally -> tally.count)), OF_STATE, "Tally.count was '1'");
   }
 
   @Test
-  @Tag("slow")
   void aDroppedFieldThatTheOutputDoesNotNeedPasses() throws Exception {
     assertEquals(RECORDS, withoutKills(tallies(tally -> tally.sum)).check().records());
   }
@@ -138,7 +137,6 @@ class SerializerTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void aSerializerThatMergesKeysIsNamed() {
     String reason = "the serializer of the keys of operator 'sums'";
     assertBlames(withoutKills(keyedBy(n -> new Account(n % 2, n % 3), WITHOUT_LARGEST)), reason);
@@ -212,7 +210,6 @@ class SerializerTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void aRecordThatChangesAfterItWasEmittedIsBlamedOnItsSender() throws Exception {
     assertBlames(
         withoutKills(reusing(true)),

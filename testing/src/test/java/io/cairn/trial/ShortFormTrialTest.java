@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Trials of jobs with stateless steps, inherited timestamps and a dead-letter sink. */
+@Tag("slow")
 class ShortFormTrialTest {
   private static final int SECONDS = 60;
   private static final AtomicLong SEEN = new AtomicLong();
@@ -129,7 +130,6 @@ class ShortFormTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void aMapThatDrawsRandomNumbersIsBlamed() {
     assertBlames(
         sums(all -> all.map(number -> number + random(), Long.class)),
@@ -137,7 +137,6 @@ class ShortFormTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void aMapThatKeepsStateInAFieldIsBlamed() {
     Job job =
         sums(
@@ -158,7 +157,6 @@ class ShortFormTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void aMapThatKeepsStateInAStaticFieldIsBlamedWithTheField() {
     assertBlames(
         sums(all -> all.map(number -> SEEN.incrementAndGet(), Long.class)),
@@ -167,7 +165,6 @@ class ShortFormTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void aFilterThatRemembersRecordsIsBlamed() {
     Job job =
         sums(
@@ -181,7 +178,6 @@ class ShortFormTrialTest {
 
   /** The operator before the window is correct, although it changes the records that it reads. */
   @Test
-  @Tag("slow")
   void aWindowWithRandomResultsIsBlamedAndNotTheCodeBeforeIt() {
     Job job =
         sums(
@@ -202,7 +198,6 @@ class ShortFormTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void aSinkThatWritesAtOnceIsBlamedAndNotTheDeadLetterSink() {
     Job job =
         (builder, arguments) ->

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A trial names the operator that loses a timer, or that depends on the order of its inputs. */
+@Tag("slow")
 class TimerAndOrderTrialTest {
 
   /** Sets one timer for each key, and notes that in a field unless it is told to ask the timer. */
@@ -66,7 +67,6 @@ class TimerAndOrderTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void aTimerThatIsNotedInAFieldIsBlamed() {
     assertBlames(
         JobTrial.of(around(() -> new Alarm(false))),
@@ -148,7 +148,6 @@ class TimerAndOrderTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void anOperatorWithTwoInputsThatTakesTheLatestRecordIsBlamed() {
     Job job =
         writing(
@@ -200,7 +199,6 @@ class TimerAndOrderTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void aCommutativeMergeOfAUnionPasses() throws Exception {
     Job job =
         writing(

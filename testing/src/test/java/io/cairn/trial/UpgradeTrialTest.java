@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A correct upgrade passes, and each way in which one goes wrong is named. */
+@Tag("slow")
 class UpgradeTrialTest {
   @TempDir Path directory;
 
@@ -109,7 +110,6 @@ class UpgradeTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void anUpgradeWithAnotherParallelismPassesAndGoesBack() throws Exception {
     UpgradeTrial.Result result = upgradeTo(sums("sums", 3, runningSums())).andBack().check();
 
@@ -126,7 +126,6 @@ class UpgradeTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void aRemovedOperatorMustBeDropped() throws Exception {
     Job renamed = sums("totals", 2, runningSums());
     assertFails(
@@ -148,7 +147,6 @@ class UpgradeTrialTest {
   }
 
   @Test
-  @Tag("slow")
   void stateThatHasChangedItsMeaningIsNamed() {
     assertFails(
         upgradeTo(sumsIn("sum", 100)),

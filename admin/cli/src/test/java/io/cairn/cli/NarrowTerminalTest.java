@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -119,6 +120,7 @@ final class NarrowTerminalTest {
   }
 
   @Test
+  @Tag("slow")
   void aFailedSubmissionIsWrappedAndItsRemedyStaysOnOneLine(@TempDir Path directory)
       throws Exception {
     Path jar = Files.write(directory.resolve("job.jar"), new byte[] {1});
@@ -146,6 +148,7 @@ final class NarrowTerminalTest {
   }
 
   @Test
+  @Tag("slow")
   void errorsOfTheClusterAndOfTheCommandLineAreWrapped() throws Exception {
     try (RecordedApi api = new RecordedApi()) {
       api.record("GET /api/v1/jobs/words", 409, "{\"detail\":\"" + CAUSE + "\"}");

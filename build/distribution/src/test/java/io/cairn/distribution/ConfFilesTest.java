@@ -27,10 +27,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The files in conf can be used as they are, show every key, and tell the true defaults. */
+@Tag("slow")
 class ConfFilesTest {
   private static final Path CONF = Path.of("src/conf");
 

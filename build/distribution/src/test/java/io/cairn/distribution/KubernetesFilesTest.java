@@ -31,11 +31,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
 /** The manifests in deploy/kubernetes are what the API and the processes themselves understand. */
+@Tag("slow")
 class KubernetesFilesTest {
   private static final Path FILES = Path.of("../../deploy/kubernetes");
 

@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The checker tells right histories from wrong ones: those of the books, and all small ones. */
+@Tag("slow")
 class LinearizabilityCheckerTest {
   private static final Duration BOUND = Duration.ofSeconds(30);
   private static final RegisterModel ZERO = new RegisterModel(0L);

@@ -32,6 +32,7 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a sink connector may rely on, and what becomes of its failures. */
@@ -164,6 +165,7 @@ class ConnectSinkTest {
   }
 
   @Test
+  @Tag("slow")
   void aJobWithoutStateDoesNotUseTheOffsetsOfAnEarlierOne() throws Exception {
     deliver(open(writing(Table.class)), ids(0, 10));
     while (System.currentTimeMillis() * 1_000 < NEXT.values().iterator().next()) {

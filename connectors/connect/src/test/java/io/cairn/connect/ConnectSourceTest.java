@@ -32,9 +32,11 @@ import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a source connector may rely on, and what becomes of its failures and bad records. */
+@Tag("slow")
 class ConnectSourceTest {
   private static final Queue<SourceRecord> INPUT = new ConcurrentLinkedQueue<>();
   private static final List<Object> CALLS = new CopyOnWriteArrayList<>();

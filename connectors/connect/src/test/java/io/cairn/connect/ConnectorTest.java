@@ -28,9 +28,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Struct;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ConnectorTest {
   private static final Connector NUMBERS = Connector.of(NumbersConnector.class.getName());
   private static final Connector TABLE = Connector.of(TableConnector.class.getName());

@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SafeOffsetsTest {
@@ -29,6 +30,7 @@ class SafeOffsetsTest {
   }
 
   @Test
+  @Tag("slow")
   void aTaskThatBeginsAgainDoesSoBehindAllThatItGave() throws Exception {
     offsets.gave(4);
     offsets.failedTransiently();

@@ -32,12 +32,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Against a server that answers as the documentation of Confluent's interface says. */
 @Timeout(120)
+@Tag("slow")
 class SchemaRegistryTest {
   private static final byte[] OF_SCHEMA_9 = {0, 0, 0, 0, 9, 2, 0};
   private static final Order ORDER = new Order(1, "", Optional.empty());

@@ -24,6 +24,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Random tables are saved as people save them. What is shown of each is what was written, and so is
  * what a job reads with the source code that is shown.
  */
+@Tag("slow")
 class ShownAsReadTest {
   private static final int TABLES = Integer.getInteger("cairn.tables", 100);
   private static final Charset WINDOWS = Charset.forName("windows-1252");

@@ -17,6 +17,7 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Values are read and written as a setting says, whatever the format; else a message names it. */
+@Tag("slow")
 class SpellingTest {
   private static final int ROUNDS = 20;
   private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");

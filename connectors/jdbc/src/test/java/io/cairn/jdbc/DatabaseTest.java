@@ -31,9 +31,11 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** On H2, in this process; {@code PostgresIT} does it where it matters. */
+@Tag("slow")
 class DatabaseTest {
   private static final String URL = "jdbc:h2:mem:%s;DB_CLOSE_DELAY=-1";
 

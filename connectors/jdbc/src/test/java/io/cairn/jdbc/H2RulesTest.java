@@ -15,9 +15,11 @@ import io.cairn.local.LocalJobException;
 import io.cairn.testing.SteppedJob;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The rules on H2, and those that do not depend on the database. */
+@Tag("slow")
 class H2RulesTest extends TableRules {
   @Override
   Tables tables() {

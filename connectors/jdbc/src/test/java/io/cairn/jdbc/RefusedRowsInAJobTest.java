@@ -10,9 +10,11 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.Statement;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rows that the database refuses reach a job's dead-letter sink in the same database. */
+@Tag("slow")
 class RefusedRowsInAJobTest {
   private static final String URL = "jdbc:h2:mem:refused-rows";
 

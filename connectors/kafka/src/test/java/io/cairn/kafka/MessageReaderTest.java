@@ -24,9 +24,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @SuppressWarnings("deprecation") // also tests the former ways to handle bad records
+@Tag("slow")
 class MessageReaderTest {
   /** No test here connects to it. */
   private static final Kafka KAFKA = Kafka.at("unused");

@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a sink decides before any broker is asked. */
+@Tag("slow")
 class TopicOutputTest {
   /** A stand-in for the record "r", with the reason "a" and the detail "b". */
   private static final String GOLDEN_STAND_IN =

@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class StationsTest {
   private static final Instant MORNING = Instant.parse("2026-05-02T05:00:00Z");
   private static final int TRIPS = 5_000;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class CongestionAlertsTest {
   private static final Path FLIGHTS = Path.of("data/flights-2001-20k.csv");
 
@@ -94,7 +95,6 @@ class CongestionAlertsTest {
   }
 
   @Test
-  @Tag("slow")
   void theSourceGoesBackToEachPosition() throws Exception {
     SourceContract.check(() -> FileSource.records(FLIGHTS.toUri(), Flight.FORMAT).build(), 100_000);
   }

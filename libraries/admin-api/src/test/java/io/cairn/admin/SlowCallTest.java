@@ -25,10 +25,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A coordinator that takes the whole file, and answers when it was asked often enough. */
+@Tag("slow")
 final class SlowCallTest {
   private static final Duration LOOK = Duration.ofMillis(100);
   private static final int QUESTIONS = 25;

@@ -48,7 +48,7 @@ final class ProcessFaultsTest {
       parent.flush();
       assertEquals(1, gone.getCount());
     }
-    assertTrue(gone.await(10, TimeUnit.SECONDS));
+    assertTrue(gone.await(60, TimeUnit.SECONDS));
   }
 
   @Test

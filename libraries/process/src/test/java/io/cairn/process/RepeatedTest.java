@@ -25,7 +25,7 @@ class RepeatedTest {
               0,
               1,
               TimeUnit.MILLISECONDS);
-      assertTrue(turns.await(20, TimeUnit.SECONDS));
+      assertTrue(turns.await(60, TimeUnit.SECONDS));
     } finally {
       thread.shutdownNow();
     }

@@ -35,10 +35,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may ask what, on the real server: every route, every role. */
+@Tag("slow")
 class AccessTest {
   private static final String PAUSE = "{\"requestId\":\"p\",\"who\":\"somebody else\"}";
 

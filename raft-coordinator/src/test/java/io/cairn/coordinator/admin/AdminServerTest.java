@@ -41,8 +41,10 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class AdminServerTest {
   private static final HostPort ANY = new HostPort("127.0.0.1", 0);
   private static final String SHA =

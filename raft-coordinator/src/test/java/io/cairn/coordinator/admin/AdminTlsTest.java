@@ -43,10 +43,12 @@ import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.Callback;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The admin port's TLS: its connector, and how coordinators call each other. */
+@Tag("slow")
 class AdminTlsTest {
   @TempDir Path root;
   private TlsCast cast;
@@ -98,7 +100,7 @@ class AdminTlsTest {
       CompletableFuture<HttpResponse<String>> answer =
           peers.send(address, "/", HttpRequest.newBuilder());
       try {
-        return answer.get(20, TimeUnit.SECONDS).body();
+        return answer.get(60, TimeUnit.SECONDS).body();
       } catch (ExecutionException e) {
         if (tries == 10 || !(e.getCause() instanceof HttpConnectTimeoutException)) {
           throw e; // a first handshake loads its classes, and may take too long

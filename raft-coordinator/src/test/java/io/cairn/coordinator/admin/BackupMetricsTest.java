@@ -11,8 +11,10 @@ import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class BackupMetricsTest {
   private static long metric(AdminFixture admin, String name) throws Exception {
     String page = admin.send("GET", "/metrics", "").text();

@@ -26,9 +26,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the API says about standbys, moves and zones. */
+@Tag("slow")
 class CopiesAnswersTest {
   private AdminFixture admin;
 

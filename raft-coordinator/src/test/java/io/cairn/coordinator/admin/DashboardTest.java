@@ -33,11 +33,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The pages and the stream of events, over real HTTP. */
 @Timeout(180)
+@Tag("slow")
 class DashboardTest {
   private static final Pattern NAMED = Pattern.compile("(?:href|src)=\"(/[^\"]+)");
 

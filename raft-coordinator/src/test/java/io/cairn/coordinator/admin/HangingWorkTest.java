@@ -9,12 +9,14 @@ import io.cairn.process.Repeated;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the HTTP server answers while the audit log or an essential thread hangs. */
 @Timeout(120)
+@Tag("slow")
 class HangingWorkTest {
   @TempDir Path directory;
   private final CompletableFuture<Void> hang = new CompletableFuture<>();

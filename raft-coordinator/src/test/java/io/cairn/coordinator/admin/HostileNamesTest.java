@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Names in requests that would lead out of a directory, or into another line. */
+@Tag("slow")
 class HostileNamesTest {
   private static final List<String> HOSTILE =
       List.of(

@@ -24,10 +24,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Key look-ups and taps on the real HTTP server: their answers, roles and audit lines. */
+@Tag("slow")
 class InspectionRoutesTest {
   private static final String KEY = "{\"operator\":\"out\",\"key\":\"private-key\"%s}";
   private static final String TAP = "{\"requestId\":\"%s\",\"operator\":\"in\"%s}";

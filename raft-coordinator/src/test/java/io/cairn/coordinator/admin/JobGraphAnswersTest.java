@@ -15,9 +15,11 @@ import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the HTTP API accepts and shows of a job's edges, slots, reason and log. */
+@Tag("slow")
 final class JobGraphAnswersTest {
 
   private static final String FORWARD =

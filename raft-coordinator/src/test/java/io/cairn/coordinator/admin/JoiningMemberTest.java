@@ -28,12 +28,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Whoever adds a coordinator asks again while it gets the log. Until it has applied the first
  * entries, it holds a log and cannot say whose.
  */
+@Tag("slow")
 class JoiningMemberTest {
   private static final String HERE = "127.0.0.1";
 

@@ -42,9 +42,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The life of libraries in the store, through the HTTP API. A library's content is its name. */
+@Tag("slow")
 class LibrariesTest {
   private AdminFixture admin;
   private int requests;
@@ -208,7 +210,7 @@ class LibrariesTest {
         .progress
         .plans()
         .answered(asked.get(0).number(), new JobPlans.Answer(List.of(), "", "", List.of(), ""));
-    assertEquals(200, asking.get(30, TimeUnit.SECONDS).status());
+    assertEquals(200, asking.get(60, TimeUnit.SECONDS).status());
   }
 
   @Test

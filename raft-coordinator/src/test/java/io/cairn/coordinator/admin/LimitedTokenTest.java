@@ -39,6 +39,7 @@ import java.util.function.Predicate;
 import javax.security.auth.x500.X500Principal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What an admin who is limited to pools can do. The tests take the routes from the server, so a new
  * route is covered without a change here.
  */
+@Tag("slow")
 class LimitedTokenTest {
   /** The routes outside a job or an agent that need more than a viewer, and are not refused. */
   private static final Set<String> FOR_SUBMISSIONS =

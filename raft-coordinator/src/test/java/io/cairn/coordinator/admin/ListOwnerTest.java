@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who owns a job that is on a list. Each person has the name of their role. */
+@Tag("slow")
 class ListOwnerTest {
   private static final String LISTED =
       "{\"policy\":{\"jobList\":1}," + AdminFixture.submission("shop", 1).substring(1);

@@ -36,12 +36,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The routes that continue a name refuse or warn, under the old rules as under the new ones. */
+@Tag("slow")
 class NameHistoryRoutesTest {
   private static final JobSpec SHOP = Samples.pipeline("shop", 1);
   private static final JobId FIRST = new JobId(1);

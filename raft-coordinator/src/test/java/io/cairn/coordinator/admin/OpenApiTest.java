@@ -46,6 +46,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** docs/openapi.yaml says what the server does: no more, no less. */
@@ -156,6 +157,7 @@ class OpenApiTest {
   }
 
   @Test
+  @Tag("slow")
   void realAnswersAreAsDescribed() throws Exception {
     long job = admin.run(2);
     admin.post("jobs/flights/checkpoints", "{\"requestId\":\"k1\"}");
@@ -244,6 +246,7 @@ class OpenApiTest {
   }
 
   @Test
+  @Tag("slow")
   void answersAboutAnUpgradeAreAsDescribed() throws Exception {
     admin.run(2);
     admin.replica.applyAsOther(List.of(new MemberEvent.FormatRaised(FormatLevel.NEWEST)));
@@ -309,6 +312,7 @@ class OpenApiTest {
   }
 
   @Test
+  @Tag("slow")
   void diagnosticsAreAsDescribed() throws Exception {
     admin.run(1);
     admin

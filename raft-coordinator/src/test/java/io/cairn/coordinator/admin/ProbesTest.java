@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.coordinator.replication.Await;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ProbesTest {
   @Test
   void aCoordinatorIsReadyUntilItIsToldToStopAndLiveThroughout() throws Exception {

@@ -44,6 +44,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Plants a value in each text that comes from an agent, and asks every route that the server has. A
  * new route is therefore covered without a change here.
  */
+@Tag("slow")
 class ViewerPrivacyTest {
   private static final String CANARY = "card-4111";
   private static final String ERROR =

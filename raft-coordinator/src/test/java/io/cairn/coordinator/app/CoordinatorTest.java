@@ -50,6 +50,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class CoordinatorTest {
   /** The metrics of jobs that are not replicated. */
   private static final Pattern OF_HEARTBEATS =

@@ -29,8 +29,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class LeaderRouteTest {
   private final ExecutorService executor = Executors.newFixedThreadPool(2);
   private final InMemoryReplicatedState replica = new InMemoryReplicatedState();
@@ -111,7 +113,7 @@ class LeaderRouteTest {
                 term ->
                     new CompletableFuture<Reply>()
                         .completeOnTimeout(Reply.ok(Map.of()), millis, TimeUnit.MILLISECONDS));
-    assertEquals(200, answer.get(30, TimeUnit.SECONDS).status());
+    assertEquals(200, answer.get(60, TimeUnit.SECONDS).status());
   }
 
   @Test

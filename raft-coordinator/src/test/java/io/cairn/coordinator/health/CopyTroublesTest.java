@@ -18,9 +18,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When standbys and moves raise warnings, and what those say. */
+@Tag("slow")
 class CopyTroublesTest {
   private static final long RAISE = CopyTroubles.RAISE_MILLIS;
 

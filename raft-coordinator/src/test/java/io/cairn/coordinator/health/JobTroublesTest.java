@@ -22,11 +22,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a heartbeat says of a sink reaches the alarms, the job's page and the metrics. */
 @Timeout(120)
+@Tag("slow")
 final class JobTroublesTest {
   private static final HostPort ANY = new HostPort("127.0.0.1", 1);
   private static final String STORE = "jdbc:postgresql://db:5432/shop";

@@ -153,9 +153,9 @@ class OldLogTest {
             replica,
             remote,
             StoreThreads.start(),
-            new AgentLiveness(System::nanoTime),
+            new AgentLiveness(() -> 0),
             new LeaderSettings(600_000),
-            System::nanoTime);
+            () -> 0);
     loop.start((what, cause) -> fail(what, cause));
     term = log.takeLeadership();
   }

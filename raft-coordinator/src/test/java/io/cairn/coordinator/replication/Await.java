@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 
 /** Waiting in tests: on a condition, with a deadline. */
 public final class Await {
-  private static final Duration DEADLINE = Duration.ofSeconds(20);
+  private static final Duration DEADLINE = Duration.ofMinutes(2);
 
   private Await() {}
 

@@ -31,6 +31,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * its seed; {@code -Dcairn.seed=N} replays from it.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class DamagedReplicaTest {
   private static final long SEED = Long.getLong("cairn.seed", System.nanoTime() & 0xffffff);
   private static final int FACTOR = Boolean.getBoolean("cairn.full") ? 10 : 1;

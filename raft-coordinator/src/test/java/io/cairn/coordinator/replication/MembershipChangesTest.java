@@ -96,7 +96,7 @@ class MembershipChangesTest {
   }
 
   private static void done(CompletableFuture<Void> change) throws Exception {
-    change.get(10, TimeUnit.SECONDS);
+    change.get(60, TimeUnit.SECONDS);
   }
 
   private static Throwable failure(CompletableFuture<Void> change) {

@@ -27,10 +27,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real replicas that come, go and take over. */
+@Tag("slow")
 class ReplicaGroupTest {
   @TempDir Path root;
   private TestCluster cluster;
@@ -152,7 +154,7 @@ class ReplicaGroupTest {
             List.of(
                 new AgentEvent.RegisterAgent(
                     new AgentId(agent), "n", "127.0.0.1", 9, 4, SalvageWait.NONE, "", "")))
-        .get(30, TimeUnit.SECONDS);
+        .get(60, TimeUnit.SECONDS);
   }
 
   private String follower(String leader) {

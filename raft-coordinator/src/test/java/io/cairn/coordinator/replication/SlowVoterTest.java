@@ -20,10 +20,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real replica whose only live peer takes several election timeouts to grant its vote. */
+@Tag("slow")
 class SlowVoterTest {
   private static final Executor SLOWLY = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 

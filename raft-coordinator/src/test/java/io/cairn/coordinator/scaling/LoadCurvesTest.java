@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 /**
  * A load that triples and falls again, at once or over up to two hours, with noise and failovers.
  */
+@Tag("slow")
 class LoadCurvesTest {
   private static final int MOST_STEPS = 3;
 

@@ -15,8 +15,10 @@ import io.cairn.protocol.v1.HeartbeatReply;
 import io.cairn.protocol.v1.TaskPhase;
 import java.util.List;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class InspectionSessionsTest {
   private static final long SEQUENCE = 1_000_000;
 

@@ -15,9 +15,11 @@ import io.cairn.protocol.v1.Follow;
 import io.cairn.protocol.v1.HeartbeatReply;
 import io.cairn.protocol.v1.TaskPhase;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a leader tells its agents about libraries, in real sessions. */
+@Tag("slow")
 final class LibrarySessionsTest {
   private static final List<Library> LIBRARIES =
       List.of(new Library("b".repeat(64), 0, "b.jar"), new Library("a".repeat(64), 0, "a.jar"));

@@ -19,9 +19,11 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Standbys and the proof of death, with real sessions and real ports. The lease is a minute. */
+@Tag("slow")
 final class TakeoverSessionsTest {
   @Test
   void aStandbyIsToldEachCheckpointAndGetsTheTasksWhenTheOwnerDies() throws Exception {

@@ -23,6 +23,7 @@ import java.util.Properties;
 import org.apache.hadoop.conf.Configuration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Where the credentials for S3 come from. S3 and STS are servers of this test on loopback, and the
  * instance metadata service is switched off, so no provider can reach anything else.
  */
+@Tag("slow")
 class S3CredentialsTest {
 
   private static final String GRANTED =

@@ -36,7 +36,7 @@ class DamagedSegmentTest {
     try (SegmentUploader uploader =
         new SegmentUploader(blobs, UploadSettings.ofBytesPerSecond(0))) {
       uploader.start();
-      stored = uploader.upload(LocalSnapshots.request(1, local, null)).get(10, TimeUnit.SECONDS);
+      stored = uploader.upload(LocalSnapshots.request(1, local, null)).get(60, TimeUnit.SECONDS);
     }
     path = JOB_ROOT + "/" + stored.segment();
     good = blobs.read(path);

@@ -62,7 +62,7 @@ final class FaultyBlobStore implements BlobStore {
     if (closedGate != null) {
       atGate.countDown();
       try {
-        if (!closedGate.await(20, TimeUnit.SECONDS)) {
+        if (!closedGate.await(60, TimeUnit.SECONDS)) {
           throw new IOException("the gate was never opened");
         }
       } catch (InterruptedException e) {

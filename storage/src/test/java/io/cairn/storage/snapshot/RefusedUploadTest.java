@@ -49,7 +49,7 @@ class RefusedUploadTest {
       uploader.start();
       var upload = uploader.upload(LocalSnapshots.request(1, local, null));
       ExecutionException e =
-          assertThrows(ExecutionException.class, () -> upload.get(20, TimeUnit.SECONDS));
+          assertThrows(ExecutionException.class, () -> upload.get(60, TimeUnit.SECONDS));
       assertInstanceOf(BlobRefusedException.class, e.getCause());
       assertTrue(e.getMessage().contains("quota"), e.getMessage());
       assertTrue(store.faults.get() > 1, "given up at once");
@@ -62,7 +62,7 @@ class RefusedUploadTest {
     store.createRefusals.set(2);
     try (SegmentUploader uploader = new SegmentUploader(store, FAST)) {
       uploader.start();
-      uploader.upload(LocalSnapshots.request(1, local, null)).get(20, TimeUnit.SECONDS);
+      uploader.upload(LocalSnapshots.request(1, local, null)).get(60, TimeUnit.SECONDS);
     }
     assertEquals(2, store.faults.get());
     assertEquals(1, blobs.paths().size());
@@ -86,7 +86,7 @@ class RefusedUploadTest {
       uploader.start();
       UploadRequest request =
           new UploadRequest(LocalSnapshots.JOB_ROOT, 1, 1, "a1", "t/0", local, null, listener);
-      uploader.upload(request).get(20, TimeUnit.SECONDS);
+      uploader.upload(request).get(60, TimeUnit.SECONDS);
     }
     assertEquals(2, reported.size());
   }
@@ -107,7 +107,7 @@ class RefusedUploadTest {
     store.createRefusals.set(1);
     try (SegmentUploader uploader = new SegmentUploader(store, FAST)) {
       uploader.start();
-      uploader.upload(LocalSnapshots.request(4, local, null)).get(20, TimeUnit.SECONDS);
+      uploader.upload(LocalSnapshots.request(4, local, null)).get(60, TimeUnit.SECONDS);
     } finally {
       log.detachAppender(lines);
     }

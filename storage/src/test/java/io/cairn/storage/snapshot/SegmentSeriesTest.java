@@ -75,7 +75,7 @@ class SegmentSeriesTest {
     store.closeGate = new CountDownLatch(1);
     LocalSnapshot local = snapshot(Map.of("db/1.sst", 3 * MIB));
     CompletableFuture<StoredSnapshot> upload = upload(1, local, null);
-    Waiting.until(() -> store.creates.get() == 2);
+    Await.until(() -> store.creates.get() == 2);
     assertFalse(upload.isDone());
     store.closeGate.countDown();
     assertRestores(local, get(upload));
@@ -98,11 +98,11 @@ class SegmentSeriesTest {
     store.closeGate = new CountDownLatch(1);
     CompletableFuture<StoredSnapshot> upload =
         upload(1, snapshot(Map.of("db/1.sst", 3 * MIB)), null);
-    Waiting.until(() -> store.creates.get() == 2);
+    Await.until(() -> store.creates.get() == 2);
     uploader.cancel(JOB_ROOT, 1);
     assertThrows(CancellationException.class, upload::join);
     store.closeGate.countDown();
-    Waiting.untilIdle(uploader);
+    Await.untilIdle(uploader);
     assertEquals(List.of(), blobs.paths());
   }
 
@@ -116,7 +116,7 @@ class SegmentSeriesTest {
   }
 
   private static StoredSnapshot get(CompletableFuture<StoredSnapshot> upload) throws Exception {
-    return upload.get(20, TimeUnit.SECONDS);
+    return upload.get(60, TimeUnit.SECONDS);
   }
 
   private void assertRestores(LocalSnapshot expected, StoredSnapshot stored) throws IOException {

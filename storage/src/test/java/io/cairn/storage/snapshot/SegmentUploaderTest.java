@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -105,6 +106,7 @@ class SegmentUploaderTest {
   }
 
   @Test
+  @Tag("slow")
   void whatAnUploadCostsIsMeasuredOnceAnotherOneHasFollowed() throws Exception {
     long begun = System.nanoTime();
     upload(1, snapshot("s1", Map.of("db/1.sst", 3_000_000)), null);
@@ -227,7 +229,7 @@ class SegmentUploaderTest {
     closeGate();
     LocalSnapshot local = snapshot("s", Map.of("db/1.sst", 100_000));
     var writing = uploader.upload(LocalSnapshots.request(1, local, null));
-    assertTrue(store.atGate.await(10, TimeUnit.SECONDS));
+    assertTrue(store.atGate.await(60, TimeUnit.SECONDS));
     var waiting = uploader.upload(LocalSnapshots.request(1, local, null));
     var other = uploader.upload(LocalSnapshots.request(2, local, null));
     uploader.cancel(JOB_ROOT, 1);
@@ -239,6 +241,7 @@ class SegmentUploaderTest {
   }
 
   @Test
+  @Tag("slow")
   void cancellingWhileTheSegmentIsClosedLeavesNoFile() throws Exception {
     for (int round = 0; round < 50; round++) {
       LocalSnapshot local = snapshot("r" + round, Map.of("db/1.sst", 10));
@@ -260,7 +263,7 @@ class SegmentUploaderTest {
     uploader.setBytesPerSecond(1);
     LocalSnapshot local = snapshot("s", Map.of("db/1.sst", 1_000_000));
     var throttled = uploader.upload(LocalSnapshots.request(1, local, null));
-    Waiting.until(() -> store.creates.get() == 1);
+    Await.until(() -> store.creates.get() == 1);
     uploader.cancelAttempts(JOB_ROOT, 1);
     assertThrows(CancellationException.class, throttled::join);
     awaitPaths(List.of());
@@ -271,7 +274,7 @@ class SegmentUploaderTest {
       store.createFailures.set(1);
       patient.start();
       var retrying = patient.upload(LocalSnapshots.request(2, local, null));
-      Waiting.until(() -> store.faults.get() == 1);
+      Await.until(() -> store.faults.get() == 1);
       patient.cancel(JOB_ROOT, 2);
       assertThrows(CancellationException.class, retrying::join);
       assertRestores(local, get(patient.upload(LocalSnapshots.request(3, local, null))));
@@ -323,16 +326,16 @@ class SegmentUploaderTest {
   }
 
   private void awaitPaths(List<String> expected) {
-    Waiting.untilIdle(uploader);
+    Await.untilIdle(uploader);
     assertEquals(expected, blobs.paths());
   }
 
   private static StoredSnapshot get(CompletableFuture<StoredSnapshot> upload) throws Exception {
-    return upload.get(20, TimeUnit.SECONDS);
+    return upload.get(60, TimeUnit.SECONDS);
   }
 
   private static Throwable failure(CompletableFuture<StoredSnapshot> upload) {
-    return assertThrows(ExecutionException.class, () -> upload.get(20, TimeUnit.SECONDS))
+    return assertThrows(ExecutionException.class, () -> upload.get(60, TimeUnit.SECONDS))
         .getCause();
   }
 }

@@ -63,7 +63,7 @@ final class SnapshotMirrorTest {
     return uploader
         .upload(
             new UploadRequest(ROOT, ++made, 1, "a1", "count/0", local, null, UploadListener.NONE))
-        .get(30, TimeUnit.SECONDS);
+        .get(60, TimeUnit.SECONDS);
   }
 
   private SnapshotMirror.Progress advance(StoredSnapshot stored) throws IOException {

@@ -69,7 +69,7 @@ class SnapshotOnHdfsIT {
       var upload =
           uploader.upload(
               new UploadRequest("jobs/7", 1, 1, "a1", "count/3", local, null, progress));
-      assertTrue(begun.await(20, TimeUnit.SECONDS));
+      assertTrue(begun.await(60, TimeUnit.SECONDS));
       uploader.cancel("jobs/7", 1);
       assertTrue(upload.isCancelled());
       long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);

@@ -28,11 +28,13 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.ColumnFamilyHandle;
 
 /** Checkpoints of a state that is large compared with the unit of pacing. */
+@Tag("slow")
 class PacedCompactionTest {
 
   private static final int FILE_BYTES = 64 << 10;

@@ -23,10 +23,12 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a rescale from two tasks to three and back rewrites and uploads. */
+@Tag("slow")
 class RescaleUploadTest {
 
   private static final int FILE_BYTES = 64 << 10;

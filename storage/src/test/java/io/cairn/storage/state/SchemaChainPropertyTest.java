@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.ColumnFamilyHandle;
@@ -39,6 +40,7 @@ import org.rocksdb.RocksDBException;
  * some changes back. In between, the tasks write, rewrite a part of their values, compact and are
  * rescaled. They must always read what a plain model holds, which converts all values at once.
  */
+@Tag("slow")
 class SchemaChainPropertyTest {
   private static final int VERSIONS = 12;
   private static final int KEY_GROUPS = 16;
@@ -64,7 +66,7 @@ class SchemaChainPropertyTest {
 
   private void run(int seeds) throws Exception {
     Long given = Long.getLong("cairn.seed");
-    long first = given == null ? System.nanoTime() : given;
+    long first = given == null ? new Random().nextLong(Long.MAX_VALUE / 2) : given;
     for (long seed = first; seed < first + (given == null ? seeds : 1); seed++) {
       System.out.println("SchemaChainPropertyTest: -Dcairn.seed=" + seed);
       Path home = Files.createDirectory(directory.resolve("seed" + seed));

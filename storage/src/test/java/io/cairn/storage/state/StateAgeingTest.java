@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
 
 /** What a task's state costs must depend on its rows, and not on its history. */
+@Tag("slow")
 class StateAgeingTest {
 
   private static final int KEYS = 1500;

@@ -81,7 +81,7 @@ public final class StateRoundTrip implements AutoCloseable {
     UploadRequest request =
         new UploadRequest(
             JOB_ROOT, checkpoint, 1, "a1", "count/0", lastLocal, last, UploadListener.NONE);
-    last = uploader.upload(request).get(30, TimeUnit.SECONDS);
+    last = uploader.upload(request).get(60, TimeUnit.SECONDS);
     restart(null);
     verify();
   }

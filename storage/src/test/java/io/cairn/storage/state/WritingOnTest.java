@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever is written while a snapshot is under way: it holds the state of its beginning. */
+@Tag("slow")
 final class WritingOnTest {
 
   private static final int ROUNDS = Integer.getInteger("cairn.test.rounds", 200);
@@ -57,7 +58,6 @@ final class WritingOnTest {
   }
 
   @Test
-  @Tag("slow")
   void alsoWhenWriteBuffersAreAlwaysFull() throws Exception {
     try (StateResources resources = new StateResources(8 << 20, 2 << 20)) {
       rounds(resources, Seeds.newRandom());

@@ -21,12 +21,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an agent says of a jar that somebody is about to submit. */
 @Timeout(60)
+@Tag("slow")
 class JobQuestionsTest {
   private static final long BOUND_NANOS = TimeUnit.SECONDS.toNanos(30);
 

@@ -31,10 +31,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Metrics over HTTPS. */
+@Tag("slow")
 class MetricsPortTlsTest {
   private static final PeerName A1 = new PeerName(PeerName.AGENT, "a1");
   private static final List<String> HOSTS = List.of("127.0.0.1");

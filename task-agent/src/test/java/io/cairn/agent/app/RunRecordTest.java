@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -111,7 +112,7 @@ final class RunRecordTest {
         "# SIGSEGV\nCurrent thread (0x7f):  JavaThread \"job-2/count/0\" [_thread_in_vm]\n");
     Files.setLastModifiedTime(report, FileTime.fromMillis(1_000));
     assertEquals(Optional.empty(), found(), "an earlier process with the same id wrote it");
-    Files.setLastModifiedTime(report, FileTime.fromMillis(System.currentTimeMillis() + 5_000));
+    Files.setLastModifiedTime(report, FileTime.from(Instant.parse("2100-01-01T00:00:00Z")));
     ProcessEnd end = found().orElseThrow();
     assertTrue(end.getCrashed());
     assertEquals(List.of(2L), end.getJobIdsList());

@@ -41,6 +41,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -278,6 +279,7 @@ class VersionCheckTest {
   }
 
   @Test
+  @Tag("slow")
   void aCheckThatHangsFails() throws Exception {
     patience = Duration.ofSeconds(1);
     Preflight hanging = context -> new CountDownLatch(1).await();

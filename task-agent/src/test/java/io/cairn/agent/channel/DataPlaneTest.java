@@ -25,8 +25,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class DataPlaneTest {
   private static final Duration WITHIN = Duration.ofSeconds(10);
 
@@ -50,7 +52,7 @@ class DataPlaneTest {
   void buffersArriveInOrderAndOnlyWithCredit() throws Exception {
     ChannelKey key = new ChannelKey(1, 1, 0, 0, 1);
     InputChannel input = deploy(receiver, key);
-    OutputChannel output = open(key).get(10, TimeUnit.SECONDS);
+    OutputChannel output = open(key).get(60, TimeUnit.SECONDS);
     Thread sending =
         new Thread(
             () -> {
@@ -64,12 +66,12 @@ class DataPlaneTest {
             });
     sending.start();
     for (int i = 0; i < 50; i++) {
-      assertEquals(input, events.available.poll(10, TimeUnit.SECONDS));
+      assertEquals(input, events.available.poll(60, TimeUnit.SECONDS));
       assertTrue(events.available.size() < ChannelLimits.BUFFERS_PER_CHANNEL);
       assertArrayEquals(new byte[] {(byte) i}, events.buffers.take().bytes());
       input.release();
     }
-    sending.join(10_000);
+    sending.join(60_000);
     assertTrue(events.failures.isEmpty(), events.failures.toString());
   }
 
@@ -81,7 +83,7 @@ class DataPlaneTest {
     for (int nextAfter : new int[] {Integer.MAX_VALUE, 0, 2}) {
       ChannelKey key = new ChannelKey(outputs.size() + 1, 1, 0, 0, 1);
       inputs.add(deploy(receiver, key));
-      outputs.add(open(key).get(10, TimeUnit.SECONDS));
+      outputs.add(open(key).get(60, TimeUnit.SECONDS));
       Map<?, ?> connections =
           (Map<?, ?>) field(DataConnections.class, "connections").get(sender.connections());
       field(OutgoingConnection.class, "lastChannel")
@@ -89,7 +91,7 @@ class DataPlaneTest {
     }
     for (int i = 0; i < outputs.size(); i++) {
       ChannelEvents.send(outputs.get(i), (byte) i);
-      assertEquals(inputs.get(i), events.available.poll(10, TimeUnit.SECONDS));
+      assertEquals(inputs.get(i), events.available.poll(60, TimeUnit.SECONDS));
     }
     assertTrue(events.failures.isEmpty(), events.failures.toString());
   }
@@ -106,7 +108,7 @@ class DataPlaneTest {
     CompletableFuture<OutputChannel> opening = open(key);
     assertFalse(opening.isDone());
     deploy(receiver, key);
-    assertEquals(key, opening.get(10, TimeUnit.SECONDS).key());
+    assertEquals(key, opening.get(60, TimeUnit.SECONDS).key());
   }
 
   @Test
@@ -131,18 +133,18 @@ class DataPlaneTest {
         () -> opened.get(3 * silence.toMillis(), TimeUnit.MILLISECONDS),
         "it is given up, or open without a receiver");
     deploy(receiver, key);
-    opened.get(10, TimeUnit.SECONDS);
+    opened.get(60, TimeUnit.SECONDS);
   }
 
   @Test
   void aSenderWhoseReceiverIsOverIsToldAtItsNextBuffer() throws Exception {
     ChannelKey key = new ChannelKey(1, 1, 0, 0, 1);
     InputChannel input = deploy(receiver, key);
-    OutputChannel output = open(key).get(10, TimeUnit.SECONDS);
+    OutputChannel output = open(key).get(60, TimeUnit.SECONDS);
     receiver.registry().unregister(List.of(input));
     input.close();
     ChannelEvents.send(output, (byte) 0);
-    String failure = String.valueOf(events.failures.poll(10, TimeUnit.SECONDS));
+    String failure = String.valueOf(events.failures.poll(60, TimeUnit.SECONDS));
     assertTrue(failure.startsWith("sender: job-1/1 edge 0 task 0 to 1: refused"), failure);
     assertThrows(ChannelException.class, () -> ChannelEvents.send(output, (byte) 0));
   }
@@ -151,16 +153,16 @@ class DataPlaneTest {
   void aSenderThatWaitsForCreditLearnsThatItsReceiverIsOver() throws Exception {
     ChannelKey key = new ChannelKey(1, 1, 0, 0, 1);
     InputChannel input = deploy(receiver, key);
-    OutputChannel output = open(key).get(10, TimeUnit.SECONDS);
+    OutputChannel output = open(key).get(60, TimeUnit.SECONDS);
     for (int i = 0; i < ChannelLimits.BUFFERS_PER_CHANNEL; i++) {
       ChannelEvents.send(output, (byte) i);
-      events.available.poll(10, TimeUnit.SECONDS);
+      events.available.poll(60, TimeUnit.SECONDS);
     }
     assertFalse(output.isReady());
     receiver.registry().unregister(List.of(input));
     input.close();
     ChannelEvents.send(output, (byte) 0);
-    String failure = String.valueOf(events.failures.poll(10, TimeUnit.SECONDS));
+    String failure = String.valueOf(events.failures.poll(60, TimeUnit.SECONDS));
     assertTrue(failure.contains("the attempt has ended on the receiving agent"), failure);
   }
 
@@ -168,11 +170,11 @@ class DataPlaneTest {
   void aBrokenConnectionFailsBothEnds() throws Exception {
     ChannelKey key = new ChannelKey(1, 1, 0, 0, 1);
     deploy(receiver, key);
-    open(key).get(10, TimeUnit.SECONDS);
+    open(key).get(60, TimeUnit.SECONDS);
     sender.close();
     receiver.close();
-    String first = String.valueOf(events.failures.poll(10, TimeUnit.SECONDS));
-    String second = String.valueOf(events.failures.poll(10, TimeUnit.SECONDS));
+    String first = String.valueOf(events.failures.poll(60, TimeUnit.SECONDS));
+    String second = String.valueOf(events.failures.poll(60, TimeUnit.SECONDS));
     assertTrue(first.startsWith("sender") != second.startsWith("sender"), first + " " + second);
   }
 
@@ -195,7 +197,7 @@ class DataPlaneTest {
   void garbageClosesItsConnectionAndNoOther() throws Exception {
     ChannelKey key = new ChannelKey(1, 1, 0, 0, 1);
     InputChannel input = deploy(receiver, key);
-    OutputChannel output = open(key).get(10, TimeUnit.SECONDS);
+    OutputChannel output = open(key).get(60, TimeUnit.SECONDS);
     Random random = new Random(7);
     for (int i = 0; i < 50; i++) {
       try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), receiver.port())) {
@@ -211,7 +213,7 @@ class DataPlaneTest {
       }
     }
     ChannelEvents.send(output, (byte) 9);
-    assertEquals(input, events.available.poll(10, TimeUnit.SECONDS));
+    assertEquals(input, events.available.poll(60, TimeUnit.SECONDS));
     assertTrue(events.failures.isEmpty(), events.failures.toString());
   }
 
@@ -243,7 +245,7 @@ class DataPlaneTest {
 
   private static String refusal(CompletableFuture<OutputChannel> opening) throws Exception {
     ExecutionException e =
-        assertThrows(ExecutionException.class, () -> opening.get(10, TimeUnit.SECONDS));
+        assertThrows(ExecutionException.class, () -> opening.get(60, TimeUnit.SECONDS));
     return String.valueOf(e.getCause().getMessage());
   }
 

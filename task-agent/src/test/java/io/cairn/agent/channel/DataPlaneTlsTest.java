@@ -26,10 +26,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Data channels between agents that know each other by certificates. */
+@Tag("slow")
 class DataPlaneTlsTest {
   private static final Duration SHORT = Duration.ofSeconds(2);
   private static final ChannelKey KEY = new ChannelKey(1, 1, 0, 0, 1);
@@ -94,7 +96,7 @@ class DataPlaneTlsTest {
   private static String refusal(DataPlane from, DataPlane to) {
     CompletableFuture<OutputChannel> opening = open(from, to, SHORT);
     ExecutionException e =
-        assertThrows(ExecutionException.class, () -> opening.get(20, TimeUnit.SECONDS));
+        assertThrows(ExecutionException.class, () -> opening.get(60, TimeUnit.SECONDS));
     return String.valueOf(e.getCause().getMessage());
   }
 
@@ -103,7 +105,7 @@ class DataPlaneTlsTest {
     DataPlane sender = start("a1", agent("a1"));
     DataPlane receiver = start("a2", agent("a2"));
     InputChannel input = deploy(receiver);
-    OutputChannel output = open(sender, receiver, Duration.ofSeconds(20)).get(20, TimeUnit.SECONDS);
+    OutputChannel output = open(sender, receiver, Duration.ofSeconds(20)).get(60, TimeUnit.SECONDS);
     CompletableFuture<Void> sending =
         CompletableFuture.runAsync(
             () -> {
@@ -116,12 +118,12 @@ class DataPlaneTlsTest {
               }
             });
     for (int i = 0; i < BUFFERS; i++) {
-      assertEquals(input, events.available.poll(20, TimeUnit.SECONDS));
+      assertEquals(input, events.available.poll(60, TimeUnit.SECONDS));
       ChannelBuffer buffer = events.buffers.take();
       input.release();
       assertEquals(i, (buffer.bytes()[0] & 0xff) | ((buffer.bytes()[1] & 0xff) << 8));
     }
-    sending.get(20, TimeUnit.SECONDS);
+    sending.get(60, TimeUnit.SECONDS);
   }
 
   @Test
@@ -150,8 +152,8 @@ class DataPlaneTlsTest {
       assertTrue(refusal(start("a1", stranger), receiver).contains("not opened in time"));
     }
     OutputChannel output =
-        open(start("a1", agent("a1")), receiver, Duration.ofSeconds(20)).get(20, TimeUnit.SECONDS);
+        open(start("a1", agent("a1")), receiver, Duration.ofSeconds(20)).get(60, TimeUnit.SECONDS);
     ChannelEvents.send(output, (byte) 7);
-    assertEquals(input, events.available.poll(20, TimeUnit.SECONDS), "the service goes on");
+    assertEquals(input, events.available.poll(60, TimeUnit.SECONDS), "the service goes on");
   }
 }

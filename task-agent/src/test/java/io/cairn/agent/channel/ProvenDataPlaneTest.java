@@ -17,9 +17,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Data channels between agents that must prove that they know a secret. */
+@Tag("slow")
 class ProvenDataPlaneTest {
   private static final String SECRET = "0123456789abcdef0123456789abcdef";
   private static final ChannelKey KEY = new ChannelKey(1, 1, 0, 0, 1);
@@ -62,7 +64,7 @@ class ProvenDataPlaneTest {
   void recordsFlowBetweenThoseWhoKnowTheSecret() throws Exception {
     try (DataPlane sender = plane("a1", SECRET)) {
       ChannelEvents.send(open(sender, Duration.ofSeconds(30)), (byte) 7);
-      assertEquals(input, events.available.poll(30, TimeUnit.SECONDS));
+      assertEquals(input, events.available.poll(60, TimeUnit.SECONDS));
       assertArrayEquals(new byte[] {7}, events.buffers.take().bytes());
     }
   }

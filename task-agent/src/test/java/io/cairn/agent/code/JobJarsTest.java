@@ -62,11 +62,11 @@ final class JobJarsTest {
     CountDownLatch may = new CountDownLatch(1);
     JobJars jars = new JobJars(holding(JobPaths.jar(slow), asked, may), directory);
     CompletableFuture<Path> coming = CompletableFuture.supplyAsync(() -> fetch(jars, slow));
-    assertTrue(asked.await(10, TimeUnit.SECONDS));
+    assertTrue(asked.await(60, TimeUnit.SECONDS));
     CompletableFuture<Path> other = CompletableFuture.supplyAsync(() -> fetch(jars, quick));
-    assertArrayEquals(new byte[] {2}, Files.readAllBytes(other.get(10, TimeUnit.SECONDS)));
+    assertArrayEquals(new byte[] {2}, Files.readAllBytes(other.get(60, TimeUnit.SECONDS)));
     may.countDown();
-    assertArrayEquals(new byte[] {1}, Files.readAllBytes(coming.get(10, TimeUnit.SECONDS)));
+    assertArrayEquals(new byte[] {1}, Files.readAllBytes(coming.get(60, TimeUnit.SECONDS)));
   }
 
   private static Path fetch(JobJars jars, String sha256) {

@@ -13,6 +13,7 @@ import java.security.Security;
 import java.util.Map;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ class JobLibrariesTest {
   @TempDir private Path directory;
 
   @Test
+  @Tag("slow")
   void whatAJarBringsIsFoundByEachJobAndGoneWithIt() throws Exception {
     Map<String, String> named = Map.of(SERVICES, ShopDriver.class.getName());
     for (int job = 0; job < 3; job++) {

@@ -139,7 +139,7 @@ final class LibraryCacheTest {
   @Test
   void aStandbyKeepsTheCodeOfItsJobAndTriesAgainWithTheNextMessage() throws Exception {
     JarPrefetch prefetch =
-        new JarPrefetch(jars, new JobLoaders(jars, System::nanoTime), Runnable::run, () -> false);
+        new JarPrefetch(jars, new JobLoaders(jars, () -> 0), Runnable::run, () -> false);
     byte[] content = store.blobs.read(JobPaths.library(first));
     store.blobs.overwrite(JobPaths.library(first), new byte[] {1});
     Follow later = Follow.newBuilder().setJobId(1).setJarSha256(jar).build();
@@ -159,11 +159,11 @@ final class LibraryCacheTest {
 
   @Test
   void aSpareFetchesTheLibrariesOfRunningJobsIfItsDiskHasRoom() throws Exception {
-    new JarPrefetch(jars, new JobLoaders(jars, System::nanoTime), Runnable::run, () -> false)
+    new JarPrefetch(jars, new JobLoaders(jars, () -> 0), Runnable::run, () -> false)
         .inUse(List.of(first, second));
     assertFalse(Files.exists(cached(second)));
     store.blobs.delete(JobPaths.library(first));
-    new JarPrefetch(jars, new JobLoaders(jars, System::nanoTime), Runnable::run, () -> true)
+    new JarPrefetch(jars, new JobLoaders(jars, () -> 0), Runnable::run, () -> true)
         .inUse(List.of(first, second));
     assertTrue(Files.exists(cached(second)));
   }

@@ -49,7 +49,7 @@ final class SharedProcessTest {
             case "cached" -> Executors.newCachedThreadPool();
             default -> Executors.newFixedThreadPool(1, Habits::daemon);
           };
-      CompletableFuture.runAsync(Thread::onSpinWait, pool).join();
+      CompletableFuture.runAsync(() -> {}, pool).join();
       return pool::shutdownNow;
     }
 

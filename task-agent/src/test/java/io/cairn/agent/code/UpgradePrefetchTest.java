@@ -26,7 +26,7 @@ final class UpgradePrefetchTest {
   void aStandbyReportsTheUpgradeOnlyWhenItHasTheNewJar() throws Exception {
     JobJars jars = new JobJars(store.blobs, directory);
     JarPrefetch prefetch =
-        new JarPrefetch(jars, new JobLoaders(jars, System::nanoTime), work::add, () -> true);
+        new JarPrefetch(jars, new JobLoaders(jars, () -> 0), work::add, () -> true);
     Follow old = Follow.newBuilder().setJobId(7).setJarSha256(store.jar(Map.of("a", ""))).build();
     prefetch.follow(old);
     work();

@@ -21,10 +21,12 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Calls that are under way when an attempt ends are made again by the next one. */
+@Tag("slow")
 class AsyncRestartTest {
   private static final long RECORDS = 3_000;
 

@@ -10,9 +10,11 @@ import io.cairn.agent.channel.InputChannel;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Of the ways to wake a chain. */
+@Tag("slow")
 class ChainInboxTest {
   private static final long LONG_NANOS = TimeUnit.MINUTES.toNanos(5);
   private static final ChannelBuffer BARRIER = new ChannelBuffer(new byte[10], 10);

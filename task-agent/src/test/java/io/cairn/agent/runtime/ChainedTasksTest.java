@@ -26,10 +26,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Operators that share a thread: numbers, twice, kept, out. */
+@Tag("slow")
 class ChainedTasksTest {
   private static final int RECORDS = 20_000;
 

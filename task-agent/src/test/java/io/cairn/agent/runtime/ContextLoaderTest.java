@@ -22,10 +22,12 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Libraries that a job brings look for their parts by the context class loader. */
+@Tag("slow")
 class ContextLoaderTest {
   private static final int METHODS = 16;
   private static final Map<String, ClassLoader> SEEN = new ConcurrentHashMap<>();

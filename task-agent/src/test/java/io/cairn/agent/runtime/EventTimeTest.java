@@ -23,10 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real tasks, restored from a cut in the middle of their input. */
+@Tag("slow")
 class EventTimeTest {
   private static final long CLICKS = 60_000;
   private static final int PER_SECOND = 15_000;

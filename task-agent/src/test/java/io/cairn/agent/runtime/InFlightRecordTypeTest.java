@@ -16,9 +16,11 @@ import java.io.DataOutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class InFlightRecordTypeTest {
   private static final int SEEN = 1;
 

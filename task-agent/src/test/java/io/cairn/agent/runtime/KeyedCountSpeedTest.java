@@ -17,10 +17,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Says how fast a keyed count is here; asserts only that nothing is lost. */
+@Tag("slow")
 class KeyedCountSpeedTest {
   private static final long RECORDS = 500_000;
   private static final long KEYS = 100_000;

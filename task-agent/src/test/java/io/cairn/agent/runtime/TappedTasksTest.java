@@ -36,10 +36,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Taps on a running operator chain: numbers, cells, and a sink for each output of cells. */
+@Tag("slow")
 class TappedTasksTest {
   private static final SideOutput<Long> ROUND = new SideOutput<>("round", Long.class);
 

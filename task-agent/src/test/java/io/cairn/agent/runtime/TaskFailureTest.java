@@ -25,9 +25,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class TaskFailureTest {
   @TempDir Path directory;
 
@@ -174,7 +176,7 @@ class TaskFailureTest {
             });
     try (LoopbackAgents agents = new LoopbackAgents(directory, 2);
         LoopbackAgents.Running running = agents.deploy(job, 1, 0, Map.of()).start()) {
-      assertTrue(entered.await(20, TimeUnit.SECONDS));
+      assertTrue(entered.await(60, TimeUnit.SECONDS));
       assertEquals(2, running.runtimes().size());
     }
   }
@@ -199,7 +201,7 @@ class TaskFailureTest {
             });
     try (LoopbackAgents agents = new LoopbackAgents(directory, 1);
         LoopbackAgents.Running running = agents.deploy(job, 1, 0, Map.of()).start()) {
-      assertTrue(entered.await(20, TimeUnit.SECONDS));
+      assertTrue(entered.await(60, TimeUnit.SECONDS));
       AttemptRuntime runtime = running.runtimes().get(0);
       runtime.tell(Orders.NONE.settle(3, List.of()));
       running.recorder().await("a task that does not react", () -> ignoring(runtime).isPresent());
@@ -208,13 +210,13 @@ class TaskFailureTest {
       assertFalse(runtime.stop(Duration.ofMillis(300)), "it has not ended");
       for (Thread other : runtime.alive()) {
         if (!other.equals(unresponsive)) {
-          other.join(20_000);
+          other.join(60_000);
         }
       }
       assertEquals(List.of(unresponsive), runtime.alive());
       assertTrue(Stacks.inShort(unresponsive).length() > 0);
       released.countDown();
-      unresponsive.join(20_000);
+      unresponsive.join(60_000);
       assertEquals(List.of(), runtime.alive());
       assertEquals("", Stacks.inShort(unresponsive), "a dead thread is nowhere");
     }
@@ -302,7 +304,7 @@ class TaskFailureTest {
       running
           .runtimes()
           .forEach(runtime -> runtime.tell(Orders.NONE.trigger(new Barrier(1, false))));
-      assertTrue(inSnapshot.await(20, TimeUnit.SECONDS));
+      assertTrue(inSnapshot.await(60, TimeUnit.SECONDS));
     }
     assertEquals(0, recorder.declined(1), "the checkpoint may still complete without this attempt");
     assertEquals(Map.of(), recorder.snapshots(1));

@@ -26,12 +26,14 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a running job {@code in -> out} reports of its input and its store. */
 @Timeout(120)
+@Tag("slow")
 class TaskHealthTest {
   private static final int IN = 0;
   private static final int OUT = 1;

@@ -37,8 +37,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class SessionClientTest {
 
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();

@@ -28,10 +28,12 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A record that a store refuses reaches the job's dead-letter sink exactly once. */
+@Tag("slow")
 class OutboxDeadLetterSinkTest {
   private static final String LOST_REASON = "the reason was lost";
 

@@ -17,9 +17,11 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is written into a store with transactions is there once, whatever happens to either. */
+@Tag("slow")
 class OutboxTest {
 
   private static Outbox<String, String> outbox(MemoryStore.Place place) {

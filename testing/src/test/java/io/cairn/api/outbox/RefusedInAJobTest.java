@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The runtime connects a source and an outbox to the same dead-letter sink. */
+@Tag("slow")
 class RefusedInAJobTest {
   private final MemoryStore.Place store = new MemoryStore.Place(1, 0);
   private final MemoryStore.Place letters = new MemoryStore.Place(2, 0);

@@ -38,6 +38,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.TestFactory;
  * restarts and rescales follow. The output must be that of a plain model, or the change must be
  * refused with both values. {@code -Dcairn.seed=N} repeats one seed.
  */
+@Tag("slow")
 class ParameterChangeTest {
   private static final List<Supplier<Subject>> SUBJECTS =
       List.of(

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** {@code cairn job apply} with a directory. The cluster runs the job {@code count}. */
+@Tag("slow")
 class ApplyListTest {
   private static final String COUNT = "GET /api/v1/jobs/7";
   private static final String CLUSTER = "GET /api/v1/cluster";

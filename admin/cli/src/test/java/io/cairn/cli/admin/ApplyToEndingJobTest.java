@@ -18,6 +18,7 @@ import java.util.jar.JarOutputStream;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** {@code cairn job apply} with an unchanged job file, for a job that is about to end. */
+@Tag("slow")
 class ApplyToEndingJobTest {
   private static final String BY_NAME = "GET /api/v1/jobs/name:count";
   private static final String BY_ID = "GET /api/v1/jobs/7";

@@ -11,10 +11,12 @@ import java.io.StringWriter;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** What {@code cairn job rollback} decides when version 2 has added the operator enrich. */
+@Tag("slow")
 class JobRollbackTest {
   private static final String JOB = "GET /api/v1/jobs/7";
   private static final String COMMAND = "POST /api/v1/jobs/id:7";

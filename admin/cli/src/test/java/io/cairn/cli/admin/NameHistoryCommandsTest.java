@@ -15,12 +15,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** The commands that continue a name, or that find a savepoint under it. */
+@Tag("slow")
 class NameHistoryCommandsTest {
   private static final String JOBS = "/api/v1/jobs/";
   private static final String WARNED = "{\"jobId\":8,\"warnings\":[\"it repeats output\"]}";

@@ -22,11 +22,13 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The option {@code --library} of {@code cairn job submit}. */
+@Tag("slow")
 class SubmitLibrariesTest {
   private static final String JOB =
       """

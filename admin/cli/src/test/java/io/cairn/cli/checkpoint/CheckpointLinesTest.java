@@ -19,6 +19,7 @@ import java.io.StringWriter;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class CheckpointLinesTest {
@@ -63,6 +64,7 @@ final class CheckpointLinesTest {
   }
 
   @Test
+  @Tag("slow")
   void showNamesTheLateBarrierBeforeTheTaskThatWaited() throws Exception {
     task("daily", 3);
     task("dead-letters", 3_913);

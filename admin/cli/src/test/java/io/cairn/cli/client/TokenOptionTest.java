@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -52,6 +53,7 @@ final class TokenOptionTest {
   }
 
   @Test
+  @Tag("slow")
   void aTokenGoesAlongAndARefusalHasAnExitCodeOfItsOwn() throws Exception {
     String detail = "{\"detail\":\"ada is a viewer, and this needs the role operator\"}";
     try (RecordedApi api = new RecordedApi()) {

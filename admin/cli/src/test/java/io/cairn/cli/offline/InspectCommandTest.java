@@ -12,8 +12,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class InspectCommandTest {
   private static final String ROOT =
       Path.of("src/test/resources/golden/savepoint-v1").toAbsolutePath().toString();

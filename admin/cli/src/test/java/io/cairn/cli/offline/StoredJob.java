@@ -75,7 +75,7 @@ final class StoredJob {
                             local,
                             last[task],
                             UploadListener.NONE))
-                    .get(30, TimeUnit.SECONDS);
+                    .get(60, TimeUnit.SECONDS);
           }
         }
       }

@@ -20,10 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Of savepoints as a cluster has written them. */
+@Tag("slow")
 final class JobBackupTest {
   private static final String SAVEPOINTS = "jobs/1/savepoints";
   private static final Publication PUBLICATION = new Publication(Duration.ofMinutes(1), note -> {});

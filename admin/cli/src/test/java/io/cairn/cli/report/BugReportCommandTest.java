@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** BugReportIT tests the command with a real cluster. */
+@Tag("slow")
 class BugReportCommandTest {
   @TempDir Path directory;
   private final StringWriter out = new StringWriter();

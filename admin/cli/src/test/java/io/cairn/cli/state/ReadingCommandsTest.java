@@ -19,12 +19,14 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands get, top, diff and export, on checkpoints that the real tasks have taken. */
+@Tag("slow")
 final class ReadingCommandsTest {
   private static final String HOSTILE = "=cmd|'/c calc'!A1\u001b[2J\n<b>";
 

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** An import changes what the author of its file has changed, and nothing else. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // makeTheSavepoint sets the fields before any test
+@Tag("slow")
 final class SpreadsheetImportTest {
   private static final String ACCOUNT =
       "{'key':'%s','account':{'balance':%s,'lastPayment':%d,'rate':0.30000000000000004,"

@@ -10,10 +10,12 @@ import io.cairn.process.launch.Launch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A JVM goes by the clock that it is given, and its monotonic clock is nobody's. */
+@Tag("slow")
 class FakeClockTest {
   private static final Duration BOUND = Duration.ofSeconds(60);
   private static final Duration TOLERANCE = Duration.ofMinutes(2);

@@ -16,9 +16,11 @@ import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each fault of a link is there, only there, and goes away. This process is both ends. */
+@Tag("slow")
 class FaultNetworkTest {
   private static final Pair THERE = new Pair("me", "server");
   private static final Pair BACK = new Pair("server", "me");

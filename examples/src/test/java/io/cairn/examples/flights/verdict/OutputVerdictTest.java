@@ -18,12 +18,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The output of the job's own code over the real input is exact; each planted fault is caught. */
+@Tag("slow")
 class OutputVerdictTest {
   private static final Path CSV = Path.of("data/flights-2001-20k.csv");
   private static final int REPEAT = 2;

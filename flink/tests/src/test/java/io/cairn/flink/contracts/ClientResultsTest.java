@@ -17,10 +17,12 @@ import org.apache.flink.runtime.client.JobExecutionException;
 import org.apache.flink.runtime.execution.SuppressRestartsException;
 import org.apache.flink.streaming.api.functions.sink.v2.DiscardingSink;
 import org.apache.flink.util.ExceptionUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests what a program gets back from its job. */
 @SuppressWarnings("serial")
+@Tag("slow")
 final class ClientResultsTest {
   private static final AtomicInteger attempts = new AtomicInteger();
   private static final AtomicInteger hooks = new AtomicInteger();

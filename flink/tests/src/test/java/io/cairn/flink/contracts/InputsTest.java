@@ -11,10 +11,12 @@ import org.apache.flink.streaming.api.operators.AbstractStreamOperator;
 import org.apache.flink.streaming.api.operators.OneInputStreamOperator;
 import org.apache.flink.streaming.api.operators.TwoInputStreamOperator;
 import org.apache.flink.streaming.runtime.streamrecord.StreamRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the job graph decides which inputs an operator has. */
 @SuppressWarnings("serial")
+@Tag("slow")
 final class InputsTest {
   private static final class Either extends AbstractStreamOperator<String>
       implements OneInputStreamOperator<Long, String>, TwoInputStreamOperator<Long, Long, String> {

@@ -27,10 +27,12 @@ import org.apache.flink.streaming.api.operators.OneInputStreamOperator;
 import org.apache.flink.streaming.runtime.streamrecord.StreamRecord;
 import org.apache.flink.util.Collector;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that timers, notices and checkpoints reach an operator that is busy or blocked. */
 @SuppressWarnings("serial")
+@Tag("slow")
 final class MailTest {
   private static final Duration BOUND = Duration.ofMinutes(1);
 

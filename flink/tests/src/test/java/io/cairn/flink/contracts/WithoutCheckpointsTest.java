@@ -12,12 +12,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.flink.api.common.functions.MapFunction;
 import org.apache.flink.api.common.typeinfo.Types;
 import org.apache.flink.streaming.api.functions.sink.v2.DiscardingSink;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the jobs that have not enabled checkpoints. */
 @SuppressWarnings("serial")
+@Tag("slow")
 final class WithoutCheckpointsTest {
   private static final long RECORDS = 1_000;
 

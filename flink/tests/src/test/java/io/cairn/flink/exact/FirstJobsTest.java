@@ -20,6 +20,7 @@ import org.apache.flink.connector.file.src.FileSource;
 import org.apache.flink.connector.file.src.reader.TextLineInputFormat;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.streaming.api.windowing.assigners.TumblingEventTimeWindows;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ final class FirstJobsTest {
   @TempDir Path directory;
 
   @Test
+  @Tag("slow")
   void keyedSumsAreExactThroughAllFaults() throws Exception {
     SameAsFlink.of(
             directory,

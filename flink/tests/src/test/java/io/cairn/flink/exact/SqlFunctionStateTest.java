@@ -5,10 +5,12 @@ import java.util.List;
 import org.apache.flink.table.api.bridge.java.StreamTableEnvironment;
 import org.apache.flink.table.api.dataview.MapView;
 import org.apache.flink.table.functions.AggregateFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a user's function gets the heap backend's behaviour inside an operator of SQL. */
+@Tag("slow")
 public final class SqlFunctionStateTest {
 
   /** SQL serializes this class as a row. */

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the results of SQL statements under faults with Flink's. */
+@Tag("slow")
 final class SqlTest {
 
   @TempDir Path directory;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Moves running jobs from Flink to Cairn and back. Their output must be that of an uninterrupted
  * run on Flink.
  */
+@Tag("slow")
 final class RoundTripTest {
   static final long END = 1_600;
 

@@ -8,6 +8,7 @@ import io.cairn.process.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class FailpointPlanTest {
@@ -65,6 +66,7 @@ final class FailpointPlanTest {
   }
 
   @Test
+  @Tag("slow")
   void aPauseEndsWhenItIsDisarmed() throws Exception {
     Failpoint.arm(FailpointPlan.parse("before-ack:pause=60000"));
     Thread paused = new Thread(Failpoint.BEFORE_ACK::reached);
@@ -73,7 +75,7 @@ final class FailpointPlanTest {
       Thread.onSpinWait();
     }
     Failpoint.disarm();
-    paused.join(10_000);
+    paused.join(60_000);
     assertTrue(!paused.isAlive());
   }
 

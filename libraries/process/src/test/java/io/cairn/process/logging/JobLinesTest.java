@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import ch.qos.logback.classic.Level;
 import io.cairn.process.PrivateText;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +48,7 @@ class JobLinesTest {
 
   @Test
   void aViewerSeesCairnsWordingAndTheFramesButNoValue() {
-    String value = "card" + System.nanoTime();
+    String value = "card" + new Random().nextLong(Long.MAX_VALUE / 2, Long.MAX_VALUE);
     try (JobLines lines = JobLines.begin()) {
       for (String name : List.of("org.example.Job", getClass().getName())) {
         LoggerFactory.getLogger(name)

@@ -16,11 +16,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Each test starts a process that logs and then halts, as a coordinator or an agent would. */
+@Tag("slow")
 class QueuedLogTest {
   private static final Duration BOUND = Duration.ofMinutes(2);
 

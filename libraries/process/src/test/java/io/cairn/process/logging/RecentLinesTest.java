@@ -8,13 +8,15 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import java.io.IOException;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 
 class RecentLinesTest {
   /** It is computed, because a constant would be part of this class's wording. */
-  private static final String VALUE = "card-" + System.nanoTime();
+  private static final String VALUE =
+      "card-" + new Random().nextLong(Long.MAX_VALUE / 2, Long.MAX_VALUE);
 
   private final LoggerContext context = new LoggerContext();
   private final RecentLines recent = new RecentLines();

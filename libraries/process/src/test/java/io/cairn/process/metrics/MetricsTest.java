@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MetricsTest {
@@ -20,6 +21,7 @@ class MetricsTest {
   }
 
   @Test
+  @Tag("slow")
   void aProcessTellsItsClockAndWhenItsCertificateEnds() {
     try (Metrics metrics = Metrics.ofThisProcess()) {
       double before = System.currentTimeMillis() / 1e3;

@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import javax.net.ssl.SSLEngine;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The steps of docs/security.md: after none of them is anybody left out. */
+@Tag("slow")
 class AuthorityReplacementTest {
   private static final List<PeerName> PEERS = List.of(TestCertificates.C1, TestCertificates.A1);
 

@@ -16,10 +16,12 @@ import java.security.SignatureException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is written here is read by the JDK, whose parser is the judge. */
+@Tag("slow")
 class CertificateAuthorityTest {
   private final CertificateAuthority authority =
       CertificateAuthority.create("test", TestCertificates.valid());

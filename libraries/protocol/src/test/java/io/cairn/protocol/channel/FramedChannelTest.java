@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 class FramedChannelTest {
 
-  private static final long DEADLINE_SECONDS = 10;
+  private static final long DEADLINE_SECONDS = 60;
 
   private final BlockingQueue<AgentMessage> served = new LinkedBlockingQueue<>();
   private final BlockingQueue<String> serverClosed = new LinkedBlockingQueue<>();

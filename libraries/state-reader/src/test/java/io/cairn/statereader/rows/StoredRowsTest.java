@@ -60,7 +60,7 @@ class StoredRowsTest {
   @Test
   void readsAndSkipsAsRocksDbDoes() throws Exception {
     RocksLibrary.load();
-    long first = Long.getLong("seed", System.nanoTime());
+    long first = Long.getLong("seed", new Random().nextLong(Long.MAX_VALUE / 2));
     for (long seed = first; seed < first + Integer.getInteger("seeds", 4); seed++) {
       Random random = new Random(seed);
       Path task =

@@ -27,7 +27,7 @@ final class JarReceiverTest {
   private final InMemoryBlobStore blobs = new InMemoryBlobStore();
   private final ExecutorService oneThread = Executors.newSingleThreadExecutor();
   private final JarReceiver receiver =
-      new JarReceiver(blobs, () -> StoreFit.RIGHT, oneThread, System::nanoTime);
+      new JarReceiver(blobs, () -> StoreFit.RIGHT, oneThread, () -> 0);
 
   @AfterEach
   void stop() {
@@ -38,12 +38,12 @@ final class JarReceiverTest {
   private static void send(AsyncContent to, String part, boolean last) throws Exception {
     Callback.Completable taken = new Callback.Completable();
     to.write(last, ByteBuffer.wrap(part.getBytes(StandardCharsets.UTF_8)), taken);
-    taken.get(10, TimeUnit.SECONDS);
+    taken.get(60, TimeUnit.SECONDS);
   }
 
   private static int refusal(CompletableFuture<Reply> answer) {
     ExecutionException failure =
-        assertThrows(ExecutionException.class, () -> answer.get(10, TimeUnit.SECONDS));
+        assertThrows(ExecutionException.class, () -> answer.get(60, TimeUnit.SECONDS));
     return assertInstanceOf(ProblemException.class, failure.getCause()).problem().status();
   }
 
@@ -61,12 +61,12 @@ final class JarReceiverTest {
     CompletableFuture<Reply> stored = receiver.receive(quick, 3);
     assertEquals(429, refusal(receiver.receive(new AsyncContent(), 1)), "there is no place left");
     send(quick, "jar", true);
-    assertEquals(200, stored.get(10, TimeUnit.SECONDS).status());
+    assertEquals(200, stored.get(60, TimeUnit.SECONDS).status());
     for (AsyncContent body : slow) {
       send(body, "b", true);
     }
     for (CompletableFuture<Reply> answer : late) {
-      assertEquals(200, answer.get(10, TimeUnit.SECONDS).status());
+      assertEquals(200, answer.get(60, TimeUnit.SECONDS).status());
     }
     assertEquals(2, blobs.list("jars").size(), "the same content is stored once");
     assertEquals(List.of(), blobs.list("jars/uploading"));

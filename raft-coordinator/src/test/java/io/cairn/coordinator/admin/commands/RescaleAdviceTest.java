@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.cairn.coordinator.admin.AdminFixture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What people read who rescale operators that forward edges connect. */
+@Tag("slow")
 class RescaleAdviceTest {
   private static final String GRAPH =
       """

@@ -15,8 +15,10 @@ import io.cairn.coordinator.leader.LiveProgress;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class CheckpointDetailTest {
   private static final int SOURCES = 9_999;
   private static final int ASKED = 15;

@@ -19,9 +19,11 @@ import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.protocol.FormatLevel;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The answers about a Flink job have names in their sentences, and ids in their other fields. */
+@Tag("slow")
 class FlinkOperatorNamesTest {
   private static final String JOB =
       """

@@ -35,9 +35,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Answers that are kept are those that would be made now. */
+@Tag("slow")
 final class FreshAnswersTest {
   private static final int SOURCES = 3;
   private static final int ROUNDS = 40;

@@ -19,9 +19,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How jobs get on, as pages ask for it. */
+@Tag("slow")
 class JobPacesTest {
   private static final JobId JOB = new JobId(1);
 
@@ -101,7 +103,7 @@ class JobPacesTest {
 
   @Test
   void aCurveHoldsTheLastTenMinutes() {
-    RecentPaces recent = new RecentPaces(System::nanoTime);
+    RecentPaces recent = new RecentPaces(() -> 0);
     for (int i = 0; i <= RecentPaces.POINTS; i++) {
       recent.add(Map.of(JOB, new RecentPaces.Point(i, i == RecentPaces.POINTS ? -1 : i, i % 50)));
     }

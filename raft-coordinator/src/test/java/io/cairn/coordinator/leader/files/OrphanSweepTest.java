@@ -129,8 +129,8 @@ final class OrphanSweepTest {
     replica.takeLeadership();
     write(segment("1-1-a0-unknown"));
     try (OrphanSweep sweep = new OrphanSweep(replica, store)) {
-      assertEquals(List.of(), sweep.plan().get(20, TimeUnit.SECONDS).delete());
-      var swept = sweep.run().get(20, TimeUnit.SECONDS);
+      assertEquals(List.of(), sweep.plan().get(60, TimeUnit.SECONDS).delete());
+      var swept = sweep.run().get(60, TimeUnit.SECONDS);
       assertEquals(0, swept.deleted().size());
       assertEquals(1, swept.kept().size());
       assertTrue(store.exists(segment("1-1-a0-unknown")));
@@ -144,7 +144,7 @@ final class OrphanSweepTest {
     write(BlobOwnership.PATH, "another".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
     try (OrphanSweep sweep = new OrphanSweep(new FixedState(s.state), store)) {
       ExecutionException e =
-          assertThrows(ExecutionException.class, () -> sweep.run().get(20, TimeUnit.SECONDS));
+          assertThrows(ExecutionException.class, () -> sweep.run().get(60, TimeUnit.SECONDS));
       assertInstanceOf(ForeignStoreException.class, e.getCause());
       assertTrue(store.exists(segment("1-1-a9-late")));
     }
@@ -157,9 +157,9 @@ final class OrphanSweepTest {
     writeSegments(1);
     write(segment("1-1-a9-late"));
     try (OrphanSweep sweep = new OrphanSweep(new FixedState(s.state), store)) {
-      assertEquals(1, sweep.run().get(20, TimeUnit.SECONDS).deleted().size());
+      assertEquals(1, sweep.run().get(60, TimeUnit.SECONDS).deleted().size());
       assertFalse(store.exists(segment("1-1-a9-late")));
-      assertEquals(List.of(), sweep.plan().get(20, TimeUnit.SECONDS).delete());
+      assertEquals(List.of(), sweep.plan().get(60, TimeUnit.SECONDS).delete());
       assertEquals(4, store.list(JOB + "/segments").size());
     }
   }

@@ -16,6 +16,7 @@ import io.cairn.process.Patience;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SleepingTimerTest {
@@ -98,6 +99,7 @@ class SleepingTimerTest {
   }
 
   @Test
+  @Tag("slow")
   void jraftFindsTheFactoryAndEachNodeFollowsItsOwnTimes() throws Exception {
     RaftTimerFactory factory = JRaftServiceLoader.load(RaftTimerFactory.class).first();
     assertEquals(RaftTimers.class, factory.getClass());

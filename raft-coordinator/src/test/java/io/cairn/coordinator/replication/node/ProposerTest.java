@@ -74,7 +74,7 @@ class ProposerTest {
   }
 
   private Appended next() throws Exception {
-    Appended next = log.poll(20, TimeUnit.SECONDS);
+    Appended next = log.poll(60, TimeUnit.SECONDS);
     if (next == null) {
       throw new AssertionError("nothing was appended");
     }

@@ -26,10 +26,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a person does about a replica that refuses: the others give it all that it lost. */
+@Tag("slow")
 class RebuiltReplicaTest {
   @TempDir Path root;
 

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real replicas whose rules throw for one committed ack. The tests follow the runbook. */
+@Tag("slow")
 class RefusedEntryTest {
   private static final Event POISON = Samples.inlineAck(1, 1, 0, 2);
   private static final Rules BUGGY = new PlantedBug((state, event) -> event.equals(POISON));

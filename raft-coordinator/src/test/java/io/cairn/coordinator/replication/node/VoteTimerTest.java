@@ -15,10 +15,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The timer that ends a candidate's wait for votes. */
+@Tag("slow")
 class VoteTimerTest {
   /** A candidate waits 16 times as long for votes, which is longer than this test waits. */
   private static final Duration TIMEOUT = Duration.ofMillis(1_500);

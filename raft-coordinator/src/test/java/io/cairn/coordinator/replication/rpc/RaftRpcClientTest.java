@@ -24,9 +24,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+@Tag("slow")
 class RaftRpcClientTest {
   private static final int TIMEOUT_MILLIS = 2_000;
   private static final PingRequest PING = PingRequest.newBuilder().setSendTimestamp(1).build();

@@ -27,11 +27,13 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Replicas that know each other by certificates. */
+@Tag("slow")
 class RaftTlsTest {
   @TempDir Path root;
   private final List<JraftReplicatedState> running = new ArrayList<>();

@@ -38,6 +38,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
  * One voter is exchanged for another while the leader, with the new one, is cut off from the other
  * two. These elect a leader of their own and go on. What the old one still says must not be read.
  */
+@Tag("slow")
 class ReadsDuringExchangeTest {
   private static final String GROUP = "exchange";
 

@@ -18,6 +18,7 @@ import io.cairn.flink.adapter.lifecycle.LifecycleWalk.Rules;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
@@ -31,7 +32,7 @@ final class LifecycleRulesTest {
   private static final int WALKS = 5_000;
 
   private static long firstSeed() {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Long.getLong("seed", new Random().nextLong(Long.MAX_VALUE / 2));
     System.out.println("seed " + seed);
     return seed;
   }

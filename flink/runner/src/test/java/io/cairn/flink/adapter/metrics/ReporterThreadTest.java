@@ -20,8 +20,10 @@ import org.apache.flink.metrics.reporter.Scheduled;
 import org.apache.flink.runtime.metrics.groups.UnregisteredMetricGroups;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class ReporterThreadTest {
   private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
   private final Configuration settings = new Configuration();

@@ -173,7 +173,7 @@ final class PlannerTest {
     assertEquals(plan.edges(), PlanFile.read(bytes).edges());
     assertEquals(plan.submission(), PlanFile.read(bytes).submission());
 
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Long.getLong("seed", new Random().nextLong(Long.MAX_VALUE / 2));
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     for (int round = 0; round < 200; round++) {

@@ -26,11 +26,13 @@ import org.apache.flink.runtime.state.KeyedStateHandle;
 import org.apache.flink.runtime.state.VoidNamespace;
 import org.apache.flink.runtime.state.VoidNamespaceSerializer;
 import org.apache.flink.runtime.state.hashmap.HashMapStateBackend;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares state that holds objects with Flink's heap backend, through evictions and restores. */
+@Tag("slow")
 final class HeapBehaviourTest {
   private static final int SEEDS = Boolean.getBoolean("cairn.full") ? 30 : 1;
   private static final VoidNamespaceSerializer NAMESPACES = VoidNamespaceSerializer.INSTANCE;

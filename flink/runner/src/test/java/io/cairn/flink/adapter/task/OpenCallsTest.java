@@ -20,10 +20,12 @@ import org.apache.flink.streaming.api.functions.async.ResultFuture;
 import org.apache.flink.streaming.api.functions.sink.v2.DiscardingSink;
 import org.apache.flink.streaming.api.functions.source.legacy.SourceFunction;
 import org.apache.flink.table.runtime.operators.TableKeyedAsyncWaitOperatorFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Flink's asynchronous operators count as busy by the share of their capacity that they use. */
 @SuppressWarnings("deprecation") // SourceFunction is the shortest source that stays open
+@Tag("slow")
 class OpenCallsTest {
   private static final int CAPACITY = 10;
   private static final long TIMEOUT_MILLIS = TimeUnit.HOURS.toMillis(1);

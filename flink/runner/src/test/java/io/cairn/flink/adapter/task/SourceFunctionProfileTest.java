@@ -12,9 +12,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.flink.streaming.api.functions.sink.v2.DiscardingSink;
 import org.apache.flink.streaming.api.functions.source.legacy.SourceFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @SuppressWarnings("deprecation") // SourceFunction is deprecated, but jobs still use it
+@Tag("slow")
 class SourceFunctionProfileTest {
   private record Hanging() implements SourceFunction<Long> {
     @Override

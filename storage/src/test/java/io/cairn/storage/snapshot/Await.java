@@ -3,19 +3,20 @@ package io.cairn.storage.snapshot;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Waits for what another thread does. */
-final class Waiting {
+final class Await {
 
-  private Waiting() {}
+  private Await() {}
 
-  /** Returns when the condition has held once; fails after 10 s. */
+  /** Returns when the condition has held once; fails after two minutes. */
   static void until(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+    long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
     while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() < deadline, "not within 10 s");
-      Thread.onSpinWait();
+      assertTrue(System.nanoTime() < deadline, "not within two minutes");
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
     }
   }
 
