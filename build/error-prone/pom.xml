@@ -12,7 +12,7 @@
   </parent>
   <artifactId>cairn-error-prone</artifactId>
   <name>Cairn: Error Prone</name>
-  <description>Runs Error Prone and NullAway on all modules in one JVM, and checks that CI leaves no test out; .ci/lint calls it.</description>
+  <description>Runs Error Prone and NullAway on all modules in one JVM, and checks the tags of all tests; .ci/lint calls it.</description>
 
   <properties>
     <!-- This module has only tests, and the dependencies of its tools are not shipped. -->
