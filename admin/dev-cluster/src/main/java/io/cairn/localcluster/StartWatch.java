@@ -1,10 +1,6 @@
 package io.cairn.localcluster;
 
 import io.cairn.process.launch.ChildProcess;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -13,7 +9,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Waits for processes to start, and regularly prints what it is waiting for. There is no fixed
@@ -124,23 +119,14 @@ final class StartWatch {
    * Linux, only the running time is available.
    */
   private static long workNanos(long pid) {
-    try (Stream<Path> threads = Files.list(Path.of("/proc", String.valueOf(pid), "task"))) {
-      return threads.mapToLong(StartWatch::workNanos).sum();
-    } catch (IOException | UncheckedIOException noLinux) {
+    Collection<ThreadTimes> threads = ThreadTimes.ofProcess(pid).values();
+    if (threads.isEmpty()) {
       return ProcessHandle.of(pid)
           .flatMap(process -> process.info().totalCpuDuration())
           .orElse(Duration.ZERO)
           .toNanos();
     }
-  }
-
-  private static long workNanos(Path thread) {
-    try {
-      String[] fields = Files.readString(thread.resolve("schedstat")).split(" ", -1);
-      return Long.parseLong(fields[0]) + Long.parseLong(fields[1]);
-    } catch (IOException | RuntimeException ended) {
-      return 0;
-    }
+    return threads.stream().mapToLong(times -> times.runningNanos() + times.waitingNanos()).sum();
   }
 
   private String described(List<String> names) {

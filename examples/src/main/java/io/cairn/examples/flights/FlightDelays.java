@@ -5,11 +5,15 @@ import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobBuilder;
 import io.cairn.api.JobDefinitionException;
+import io.cairn.api.Source;
+import io.cairn.api.SpoolingSink;
 import io.cairn.api.Stream;
 import io.cairn.api.files.FileReading;
 import io.cairn.api.files.FileSource;
 import io.cairn.api.files.TransactionalFileSink;
 import java.net.URI;
+import java.nio.file.Path;
+import java.util.function.Supplier;
 
 /**
  * The job {@code flight-delays}, which the demo runs. It counts the flights that left each airport
@@ -35,6 +39,8 @@ import java.net.URI;
  *   <li>{@code parallelism}: the number of tasks of each operator. The default is 2.
  *   <li>{@code onBrokenLine}: {@code skip} or {@code fail}, for lines that cannot be parsed. The
  *       default is {@code fail}.
+ *   <li>{@code signals}: the local directory of the {@link DemoSignals}. Only {@code cairn demo}
+ *       sets it, together with a rate.
  * </ul>
  */
 public final class FlightDelays implements Job {
@@ -50,15 +56,28 @@ public final class FlightDelays implements Job {
   @Override
   public void define(JobBuilder job, JobArguments arguments) {
     int parallelism = (int) arguments.integer("parallelism", 1, JobBuilder.DEFAULT_KEY_GROUPS, 2);
-    FileReading<Flight> input = input(arguments, parallelism);
+    FileReading<Flight> input = input(arguments);
     URI output = arguments.location("output");
+    String directory = arguments.text("signals", "");
+    boolean directed = !directory.isEmpty();
+    double rate = (double) arguments.integer("ratePerSecond", 0, MAX_RATE, 0) / parallelism;
+    if (directed && rate == 0) {
+      throw new JobDefinitionException("argument 'signals' needs a ratePerSecond above 0");
+    }
+    DemoSignals signals = new DemoSignals(Path.of(directory));
+    Supplier<Source<Flight>> source =
+        directed
+            ? () -> new DirectedSource<>(input.build(), rate, signals, System::nanoTime)
+            : input.ratePerSecond(rate);
+    Supplier<SpoolingSink<String>> files = () -> new TransactionalFileSink<>(output, line -> line);
+    Supplier<SpoolingSink<String>> sink =
+        directed ? () -> new DirectedSink<>(files.get(), signals) : files;
+
     Stream<Flight> flights =
-        job.parallelism(parallelism).source("flights", input, Flight.SERIALIZER);
+        job.parallelism(parallelism).source("flights", source, Flight.SERIALIZER);
     Stream<String> byAirport = statistics(flights, KeyKind.AIRPORT);
     Stream<String> byRoute = statistics(flights, KeyKind.ROUTE);
-    byAirport
-        .union(byRoute)
-        .sink("results", () -> new TransactionalFileSink<>(output, line -> line));
+    byAirport.union(byRoute).sink("results", sink);
   }
 
   private static Stream<String> statistics(Stream<Flight> flights, KeyKind kind) {
@@ -67,13 +86,11 @@ public final class FlightDelays implements Job {
         .process("by-" + kind.word(), () -> new DelayStatistics(kind), String.class);
   }
 
-  private static FileReading<Flight> input(JobArguments arguments, int parallelism) {
-    long rate = arguments.integer("ratePerSecond", 0, MAX_RATE, 0);
+  private static FileReading<Flight> input(JobArguments arguments) {
     URI file = arguments.location("input");
     try {
       return FileSource.records(file, Flight.FORMAT)
           .repeat(arguments.integer("repeat", 1, MAX_REPEAT, 1))
-          .ratePerSecond((double) rate / parallelism)
           .onBadRecord(badRecordPolicy(arguments));
     } catch (IllegalArgumentException e) {
       throw new JobDefinitionException("argument 'input': " + e.getMessage());

@@ -2,7 +2,10 @@ package io.cairn.cli.demo;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.cli.terminal.Words;
+import io.cairn.examples.flights.DemoSignals;
 import io.cairn.localcluster.LocalCluster;
+import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -29,7 +32,8 @@ final class AgentKill implements Fault {
   private final Random random;
   private final int tasks;
   private final Consumer<String> say;
-  private final String victim;
+  private final DemoSignals signals;
+  private String victim = "";
   private Optional<Moment> moment = Optional.empty();
   private Phase phase = Phase.WAITING;
   private long killedAt;
@@ -40,21 +44,24 @@ final class AgentKill implements Fault {
   private long restoredFrom;
   private int tasksRestarted;
 
-  AgentKill(LocalCluster cluster, Random random, int tasks, Consumer<String> say) {
+  AgentKill(
+      LocalCluster cluster, DemoSignals signals, Random random, int tasks, Consumer<String> say) {
     this.cluster = cluster;
     this.random = random;
     this.tasks = tasks;
     this.say = say;
-    this.victim = cluster.agents().get(random.nextInt(cluster.agents().size()));
+    this.signals = signals;
   }
 
   @Override
-  public void tick(RunFacts facts) {
+  public void tick(RunFacts facts) throws IOException {
     switch (phase) {
       case WAITING -> {
-        Moment chosen = moment.orElseGet(() -> Moment.choose(random, facts.completed(), tasks));
-        moment = Optional.of(chosen);
-        chosen.in(facts).ifPresent(c -> kill(facts, c));
+        Optional<CheckpointFacts> checkpoint = moment(facts).in(facts);
+        if (checkpoint.isPresent()) {
+          kill(facts, checkpoint.get());
+          moment(facts).release();
+        }
       }
       case KILLED -> {
         if (System.currentTimeMillis() - killedAt >= DOWN_MILLIS) {
@@ -68,7 +75,28 @@ final class AgentKill implements Fault {
     }
   }
 
+  /** Returns the moment of the kill, which is chosen when this fault's turn has come. */
+  private Moment moment(RunFacts facts) {
+    if (moment.isEmpty()) {
+      moment = Optional.of(Moment.choose(signals, random, facts.completed(), tasks));
+    }
+    return moment.get();
+  }
+
+  @Override
+  public String awaited(RunFacts facts) {
+    if (phase == Phase.WAITING) {
+      return moment(facts).awaited(facts);
+    }
+    return runningAgainMillis < 0
+        ? "the job runs again after the kill of " + victim
+        : victim + " is back";
+  }
+
   private void kill(RunFacts facts, CheckpointFacts checkpoint) {
+    // The kill of an agent without tasks would restart nothing.
+    List<String> working = Audit.agentsOf(facts.events(), facts.attempt());
+    victim = working.get(random.nextInt(working.size()));
     killedAttempt = facts.attempt();
     checkpointId = checkpoint.id();
     acksBefore = checkpoint.confirmed().size();
@@ -124,16 +152,7 @@ final class AgentKill implements Fault {
 
   @Override
   public Optional<String> failure() {
-    return switch (phase) {
-      case WAITING ->
-          Optional.of(
-              "the job ended before the agent was killed; give a higher value with --seconds");
-      case KILLED, RESTARTED ->
-          runningAgainMillis >= 0
-              ? Optional.empty()
-              : Optional.of("the job ended before it ran again after the kill of " + victim);
-      case DONE -> Optional.empty();
-    };
+    return Optional.empty(); // The job runs again, and the verdict judges its output.
   }
 
   @Override

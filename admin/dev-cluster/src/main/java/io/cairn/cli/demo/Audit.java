@@ -58,6 +58,16 @@ final class Audit {
             .count();
   }
 
+  /** Returns the sorted ids of the agents that have started tasks of this attempt. */
+  static List<String> agentsOf(List<HistoryEvent> events, long attempt) {
+    return events.stream()
+        .filter(e -> e.kind().equals("task") && e.number("attempt") == attempt)
+        .map(HistoryEvent::node)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
   /**
    * Returns the id of the checkpoint from which the job's tasks were restored, or 0 if they started
    * without state.

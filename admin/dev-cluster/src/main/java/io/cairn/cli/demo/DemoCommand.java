@@ -12,6 +12,7 @@ import io.cairn.examples.flights.verdict.ExpectedResults;
 import io.cairn.examples.flights.verdict.OutputVerdict;
 import io.cairn.localcluster.ChildFailedException;
 import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.DemoSurroundings;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.localcluster.StoreChoice;
 import io.cairn.process.ExitCode;
@@ -72,10 +73,10 @@ public final class DemoCommand implements Callable<Integer> {
   @Option(
       names = "--seconds",
       paramLabel = "N",
-      defaultValue = "65",
+      defaultValue = "45",
       description =
-          "The approximate duration of the run (default ${DEFAULT-VALUE}). A run takes at"
-              + " least 50 s.")
+          "The shortest duration of the run (default ${DEFAULT-VALUE}). The input also lasts"
+              + " until the cluster has recovered from each kill.")
   private int seconds;
 
   @Option(
@@ -212,7 +213,7 @@ public final class DemoCommand implements Callable<Integer> {
             + settings.seed());
     int code;
     String used;
-    try (LocalCluster cluster = LocalCluster.create(plan, narrator::say)) {
+    try (LocalCluster cluster = LocalCluster.create(plan, new DemoSurroundings(), narrator::say)) {
       if (settings.keep()) {
         narrator.say("everything is kept in " + cluster.directory());
       }
@@ -234,7 +235,7 @@ public final class DemoCommand implements Callable<Integer> {
       StatusBlock block = new StatusBlock(cluster, Colours.wanted());
       DemoRun run = new DemoRun(settings, cluster, narrator, block);
       try {
-        run.run((System.nanoTime() - start) / 1_000_000_000L);
+        run.run(start);
       } finally {
         report.add(run);
       }

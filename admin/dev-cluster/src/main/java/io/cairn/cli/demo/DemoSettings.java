@@ -6,7 +6,7 @@ import java.nio.file.Path;
 /**
  * The settings of a demo run.
  *
- * @param seconds the approximate duration of the whole run
+ * @param seconds the shortest duration of the whole run
  * @param kill the processes to kill
  * @param store the blob store for the snapshots
  * @param input the CSV file, which has already been validated
@@ -47,31 +47,18 @@ record DemoSettings(
     }
   }
 
-  /**
-   * The time that is reserved for the replay after a kill, the final checkpoint and the check of
-   * the output.
-   */
-  private static final int ENDING_SECONDS = 12;
+  /** About as long as the kills and the recoveries take on an idle machine. */
+  private static final int STORY_SECONDS = 30;
 
   /**
-   * The input must last at least this long, because the demo needs a few checkpoints before,
-   * between and after the kills.
-   */
-  private static final int LEAST_INPUT_SECONDS = 34;
-
-  /**
-   * Returns the rate, in flights per second, at which the job must read so that the input lasts for
-   * the rest of the run.
+   * Returns the rate, in flights per second, at which the job reads until the demo lets its input
+   * end. The sources slow down for the last fifth of the input, so the rate spreads the other four
+   * fifths over the rest of the run. No step of the demo depends on this estimate.
    *
-   * <p>If the cluster was slow to start, this method stretches the input over a longer time. On
-   * such a machine, killed processes are also slow to restart, and they must be running again
-   * before the input ends.
-   *
-   * @param spentSeconds how long the cluster took to start
+   * @param spentSeconds how long the cluster took to start, which shows how slow the machine is
    */
   long ratePerSecond(long spentSeconds) {
-    long least = Math.max(LEAST_INPUT_SECONDS, spentSeconds);
-    long left = Math.max(least, seconds - ENDING_SECONDS - spentSeconds);
-    return Math.max(1, flights * repeat / left);
+    long left = Math.max(Math.max(STORY_SECONDS, 2 * spentSeconds), seconds - spentSeconds);
+    return Math.max(1, flights * repeat * 4 / 5 / left);
   }
 }

@@ -1,6 +1,7 @@
 package io.cairn.cli.demo;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.util.Optional;
 
 /**
@@ -9,14 +10,20 @@ import java.util.Optional;
  */
 interface Fault {
   /** Examines the current state of the run, and takes the next step if it is due. */
-  void tick(RunFacts facts);
+  void tick(RunFacts facts) throws IOException;
+
+  /**
+   * Says what must happen next, in words that follow "until". The text changes with each step, and
+   * only then.
+   */
+  String awaited(RunFacts facts);
 
   /** Returns whether the fault has been injected and its effects have been measured. */
   boolean done();
 
   /**
    * Returns the reason why the run did not show the expected recovery, or an empty result if it
-   * did. This method is called after the run.
+   * did. This method is called once the fault is done.
    */
   Optional<String> failure();
 

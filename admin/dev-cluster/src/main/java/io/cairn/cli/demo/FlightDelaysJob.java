@@ -5,6 +5,7 @@ import io.cairn.examples.flights.FlightDelays;
 import io.cairn.localcluster.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -14,9 +15,12 @@ import java.util.Map;
  */
 public final class FlightDelaysJob {
   private static final long CHECKPOINT_INTERVAL_MILLIS = 2_000;
-  private static final long CHECKPOINT_TIMEOUT_MILLIS = 60_000;
+  private static final long CHECKPOINT_TIMEOUT_MILLIS = 600_000;
   private static final int RETAINED = 3;
   private static final long RESTART_DELAY_MILLIS = 200;
+
+  /** The submission outlasts the elections and the slow answers of an overloaded machine. */
+  public static final Duration SUBMISSION_BOUND = Duration.ofMinutes(10);
 
   private FlightDelaysJob() {}
 
@@ -48,6 +52,6 @@ public final class FlightDelaysJob {
                 CHECKPOINT_TIMEOUT_MILLIS,
                 RETAINED,
                 RESTART_DELAY_MILLIS));
-    submission.submit(cluster.admin());
+    submission.submit(cluster.admin().retryingFor(SUBMISSION_BOUND));
   }
 }

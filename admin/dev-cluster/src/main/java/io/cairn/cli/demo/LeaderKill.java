@@ -2,7 +2,9 @@ package io.cairn.cli.demo;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.cli.terminal.Words;
+import io.cairn.examples.flights.DemoSignals;
 import io.cairn.localcluster.LocalCluster;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -20,11 +22,12 @@ final class LeaderKill implements Fault {
   }
 
   /**
-   * The maximum number of kills in one run. A kill is repeated if it came too late, that is, if the
-   * checkpoint still completed under the old leader.
+   * The maximum number of kills in one run. A kill is repeated if it hit a follower, because an
+   * overloaded cluster had just elected another leader.
    */
-  private static final int MAX_KILLS = 3;
+  private static final int MAX_KILLS = 5;
 
+  private final DemoSignals signals;
   private final LocalCluster cluster;
   private final Random random;
   private final int tasks;
@@ -45,18 +48,26 @@ final class LeaderKill implements Fault {
   private boolean completedSameId;
   private String newLeader = "";
 
-  LeaderKill(LocalCluster cluster, Random random, int tasks, Consumer<String> say) {
+  LeaderKill(
+      LocalCluster cluster, DemoSignals signals, Random random, int tasks, Consumer<String> say) {
     this.cluster = cluster;
+    this.signals = signals;
     this.random = random;
     this.tasks = tasks;
     this.say = say;
-    this.moment = Moment.choose(random, 1, tasks);
+    this.moment = Moment.choose(signals, random, 1, tasks);
   }
 
   @Override
-  public void tick(RunFacts facts) {
+  public void tick(RunFacts facts) throws IOException {
     switch (phase) {
-      case WAITING -> moment.in(facts).ifPresent(c -> kill(facts, c));
+      case WAITING -> {
+        Optional<CheckpointFacts> checkpoint = moment.in(facts);
+        if (checkpoint.isPresent()) {
+          kill(facts, checkpoint.get());
+          moment.release();
+        }
+      }
       case KILLED -> watch(facts);
       case RESTARTING -> {
         if (cluster.ready(victim)) {
@@ -66,6 +77,18 @@ final class LeaderKill implements Fault {
       }
       case DONE -> {}
     }
+  }
+
+  @Override
+  public String awaited(RunFacts facts) {
+    return switch (phase) {
+      case WAITING -> moment.awaited(facts);
+      case KILLED ->
+          newLeaderMillis < 0
+              ? "a new leader follows " + victim
+              : "checkpoint " + checkpointId + " completes under the new leader";
+      case RESTARTING, DONE -> victim + " is back";
+    };
   }
 
   private void kill(RunFacts facts, CheckpointFacts checkpoint) {
@@ -93,6 +116,10 @@ final class LeaderKill implements Fault {
 
   private void watch(RunFacts facts) {
     if (newLeaderMillis < 0 && facts.term() > killedTerm) {
+      if (facts.leaderSince() < killedAt) {
+        repeat(facts);
+        return;
+      }
       newLeader = facts.leader();
       newLeaderMillis = facts.leaderSince() - killedAt;
       say.accept(
@@ -109,15 +136,20 @@ final class LeaderKill implements Fault {
     }
     cluster.restart(victim);
     phase = Phase.RESTARTING;
-    if (checkpoint.completed() && checkpoint.decidedTerm() <= killedTerm && kills < MAX_KILLS) {
-      say.accept(
-          "checkpoint " + checkpointId + " had just completed before the kill; killing again");
-      moment = Moment.choose(random, facts.completed(), tasks);
-      again = true;
-      return;
-    }
     again = false;
     measure(facts, checkpoint);
+  }
+
+  private void repeat(RunFacts facts) {
+    if (kills == MAX_KILLS) {
+      throw new DemoFailedException(
+          "the leader changed by itself just before each of " + MAX_KILLS + " kills");
+    }
+    say.accept(facts.leader() + " had just been elected before the kill; killing again");
+    cluster.restart(victim);
+    phase = Phase.RESTARTING;
+    moment = Moment.choose(signals, random, facts.completed(), tasks);
+    again = true;
   }
 
   private void measure(RunFacts facts, CheckpointFacts checkpoint) {
@@ -154,13 +186,6 @@ final class LeaderKill implements Fault {
 
   @Override
   public Optional<String> failure() {
-    if (phase == Phase.WAITING || phase == Phase.KILLED) {
-      String what =
-          kills == 0
-              ? "the leader was not killed: no checkpoint was observed with only some of its acks"
-              : "the job ended before the recovery from the leader's kill could be observed";
-      return Optional.of(what);
-    }
     if (!completedSameId) {
       return Optional.of("checkpoint " + checkpointId + " did not complete under a new leader");
     }

@@ -114,6 +114,30 @@ final class RunFacts {
     return attempt;
   }
 
+  /** Describes the job and its newest checkpoint, for the message about a step that is missing. */
+  String described() {
+    String job =
+        jobState.isEmpty()
+            ? "no coordinator has reported the job"
+            : "the job is " + jobState + " in attempt " + attempt + explained(jobReason);
+    if (checkpoints.isEmpty()) {
+      return job;
+    }
+    CheckpointFacts newest = checkpoints.lastEntry().getValue();
+    return "%s, and checkpoint %d is %s with %d of %d acks%s"
+        .formatted(
+            job,
+            newest.id(),
+            newest.state(),
+            newest.acks(),
+            newest.tasks(),
+            explained(newest.reason()));
+  }
+
+  private static String explained(String reason) {
+    return reason.isEmpty() ? "" : " (" + reason + ")";
+  }
+
   boolean jobEnded() {
     return List.of("FINISHED", "FAILED", "CANCELLED").contains(jobState);
   }

@@ -3,8 +3,8 @@ package io.cairn.cli.demo;
 import java.util.Map;
 
 /**
- * Limits the upload speed of the demo's agents. The limits slow checkpoints down, so that there is
- * time to kill a process in the middle of a checkpoint.
+ * Limits the upload speed of the demo's agents. The limits slow checkpoints down, so that a viewer
+ * sees the acks arrive, and so that a kill can meet uploads in progress.
  */
 final class UploadLimits {
   /**

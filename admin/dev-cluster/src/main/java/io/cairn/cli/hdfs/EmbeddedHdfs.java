@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.hdfs.server.common.HdfsServerConstants.StartupOption;
 import org.apache.hadoop.hdfs.server.datanode.DataNode;
@@ -17,6 +18,9 @@ import org.apache.hadoop.metrics2.lib.DefaultMetricsSystem;
  * <p>An instance belongs to the thread that started it. Other threads may call only {@link #close}.
  */
 public final class EmbeddedHdfs implements Closeable {
+  /** The DataNode registers within a second, unless the machine is overloaded. */
+  private static final long REGISTRATION_MINUTES = 10;
+
   private final NameNode nameNode;
   private final DataNode dataNode;
 
@@ -76,10 +80,10 @@ public final class EmbeddedHdfs implements Closeable {
    * accepts a new file but cannot place its blocks.
    */
   private void awaitWritable() throws IOException {
-    long deadline = System.nanoTime() + 30_000_000_000L;
+    long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(REGISTRATION_MINUTES);
     while (nameNode.isInSafeMode() || nameNode.getNamesystem().getCapacityTotal() == 0) {
       if (System.nanoTime() - deadline > 0) {
-        throw new IOException("no DataNode registered within 30 s");
+        throw new IOException("no DataNode registered within " + REGISTRATION_MINUTES + " min");
       }
       try {
         Thread.sleep(20);
@@ -106,7 +110,6 @@ public final class EmbeddedHdfs implements Closeable {
     conf.set("dfs.namenode.safemode.extension", "0");
     conf.set("dfs.namenode.safemode.min.datanodes", "0");
     conf.set("dfs.heartbeat.interval", "1");
-    conf.set("dfs.namenode.heartbeat.recheck-interval", "2000");
     conf.set("dfs.namenode.handler.count", "8");
     conf.set("dfs.namenode.decommission.interval", "60");
     conf.set("dfs.datanode.handler.count", "4");

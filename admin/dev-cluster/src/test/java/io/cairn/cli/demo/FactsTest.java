@@ -4,11 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.examples.flights.DemoSignals;
 import io.cairn.process.history.HistoryEvent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class FactsTest {
   private final RunFacts facts = new RunFacts();
@@ -56,16 +61,54 @@ final class FactsTest {
     checkpoint(404, "c2", "COMPLETED", 2);
   }
 
+  /** Does what the task does that takes the request to hold a checkpoint. */
+  private static Path takeHold(Path directory, long checkpoint) throws IOException {
+    return Files.move(directory.resolve("hold"), directory.resolve("held-" + checkpoint));
+  }
+
   @Test
-  void theMomentIsWhenSomeAcksAreConfirmedAndOthersAreNot() {
-    Moment moment = new Moment(0, 1);
-    assertTrue(moment.in(facts).isEmpty());
+  void theMomentIsWhenSomeAcksAreConfirmedAndATaskIsHeld(@TempDir Path directory)
+      throws IOException {
+    DemoSignals signals = new DemoSignals(directory);
     run();
+    assertTrue(new Moment(signals, 1, 1).in(facts).isEmpty());
+    assertFalse(Files.exists(directory.resolve("hold")), "no checkpoint has completed yet");
+
+    Moment moment = new Moment(signals, 0, 1);
+    Moment later = new Moment(signals, 0, 2);
+    assertTrue(moment.in(facts).isEmpty(), "the checkpoint could complete before the kill");
+    assertTrue(later.in(facts).isEmpty());
+    Path held = takeHold(directory, 5);
+    assertTrue(later.in(facts).isEmpty());
     assertEquals(5, moment.in(facts).orElseThrow().id());
-    assertTrue(new Moment(1, 1).in(facts).isEmpty());
-    assertTrue(new Moment(0, 2).in(facts).isEmpty());
-    event(14, "c1", "acks", "'checkpoint':5,'tasks':[1]");
+
+    moment.release();
+    assertFalse(Files.exists(held));
+  }
+
+  @Test
+  void theNextCheckpointIsHeldIfTheHeldOneIsAborted(@TempDir Path directory) throws IOException {
+    Moment moment = new Moment(new DemoSignals(directory), 0, 1);
+    run();
     assertTrue(moment.in(facts).isEmpty());
+    Path held = takeHold(directory, 5);
+    checkpoint(14, "c1", "ABORTED", 1);
+
+    assertTrue(moment.in(facts).isEmpty());
+    assertFalse(Files.exists(held));
+    assertTrue(moment.in(facts).isEmpty());
+    assertTrue(Files.exists(directory.resolve("hold")));
+  }
+
+  @Test
+  void aMissingStepIsExplainedByTheJobAndItsNewestCheckpoint() {
+    assertEquals("no coordinator has reported the job", facts.described());
+    run();
+    event(20, "c1", "job", "'state':'RESTARTING','attempt':1,'reason':'a1 is lost'");
+    assertEquals(
+        "the job is RESTARTING in attempt 1 (a1 is lost), and checkpoint 5 is EXECUTING with 1 of"
+            + " 2 acks",
+        facts.described());
   }
 
   @Test
@@ -123,6 +166,7 @@ final class FactsTest {
     assertEquals(2, facts.attempt());
     assertEquals("RUNNING", facts.jobState());
     assertEquals(4, Audit.restoredFrom(events, 2));
+    assertEquals(List.of("a1"), Audit.agentsOf(events, 2));
     assertEquals(1, Audit.tasksStarted(events, 499, 504));
     event(600, "c1", "job", "'state':'FINISHED','attempt':2");
     assertTrue(facts.jobEnded());
