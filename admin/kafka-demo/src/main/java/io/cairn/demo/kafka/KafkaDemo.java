@@ -1,24 +1,23 @@
 package io.cairn.demo.kafka;
 
-import io.cairn.admin.AdminException;
 import io.cairn.admin.answer.Accepted;
+import io.cairn.cli.demo.FlightDelaysJob;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.demo.kafka.Totals.Total;
 import io.cairn.kafka.Kafka;
 import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.DemoSurroundings;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.ExitCode;
 import io.cairn.servers.KafkaServer;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.Producer;
@@ -46,7 +45,10 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 public final class KafkaDemo implements Callable<Integer> {
   private static final int PARTITIONS = 4;
-  private static final Duration BOUND = Duration.ofSeconds(90);
+
+  /** Creating the topics takes a second, unless the machine is overloaded. */
+  private static final int TOPICS_MILLIS = 600_000;
+
   private static final List<String> VICTIMS = List.of("the leader", "an agent", "the broker");
 
   /**
@@ -94,10 +96,18 @@ public final class KafkaDemo implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     ClusterPlan plan = ClusterPlan.small("cairn-demo-kafka", ClusterPlan.Store.FILE, false);
-    try (LocalCluster cluster = LocalCluster.create(plan, this::say)) {
+    try (LocalCluster cluster = LocalCluster.create(plan, new DemoSurroundings(), this::say)) {
       say("starting a Kafka broker");
       try (KafkaServer broker = KafkaServer.start(cluster.directory())) {
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.address()))) {
+        try (Admin admin =
+            Admin.create(
+                Map.of(
+                    "bootstrap.servers",
+                    broker.address(),
+                    "default.api.timeout.ms",
+                    TOPICS_MILLIS,
+                    "request.timeout.ms",
+                    TOPICS_MILLIS))) {
           admin
               .createTopics(
                   List.of(
@@ -107,17 +117,17 @@ public final class KafkaDemo implements Callable<Integer> {
               .get();
         }
         cluster.start();
-        String job = submit(cluster, broker);
-        say("submitted " + job + ": orders -> add-up -> totals");
-        try (Orders orders = new Orders(broker.address());
-            Reader reader = new Reader(broker.address(), PARTITIONS)) {
-          return run(cluster, broker, orders, reader);
+        long job = submit(cluster, broker);
+        say("submitted job " + job + ": orders -> add-up -> totals");
+        try (Reader reader = new Reader(broker.address(), PARTITIONS);
+            Orders orders = new Orders(broker.address(), reader::arrived)) {
+          return run(broker, new Steps(cluster, job, orders, reader));
         }
       }
     }
   }
 
-  private static String submit(LocalCluster cluster, KafkaServer broker)
+  private static long submit(LocalCluster cluster, KafkaServer broker)
       throws IOException, InterruptedException {
     Path jar =
         JobJar.withLibraries(
@@ -129,24 +139,24 @@ public final class KafkaDemo implements Callable<Integer> {
                 "totals",
                 Map.of("kafka", broker.address()),
                 JobSubmission.Policy.every(1_000))
-            .submit(cluster.admin());
-    return "job " + sent.jobId();
+            .submit(cluster.admin().retryingFor(FlightDelaysJob.SUBMISSION_BOUND));
+    return sent.jobId();
   }
 
-  private int run(LocalCluster cluster, KafkaServer broker, Orders orders, Reader reader)
-      throws Exception {
+  private int run(KafkaServer broker, Steps steps) throws Exception {
+    LocalCluster cluster = steps.cluster();
+    Orders orders = steps.orders();
     Random random = new Random(seed);
-    await(reader, MORE + random.nextInt(MORE));
+    steps.awaitTotals(MORE + random.nextInt(MORE), "at the start");
     for (int kill = 0; kill < kills; kill++) {
       String victim = VICTIMS.get(kill % VICTIMS.size());
-
-      long since = System.nanoTime();
       String name =
           switch (victim) {
-            case "the leader" -> leader(cluster);
+            case "the leader" -> steps.awaitLeader();
             case "an agent" -> cluster.agents().get(random.nextInt(cluster.agents().size()));
             default -> "";
           };
+      long since = System.nanoTime();
       if (name.isEmpty()) {
         broker.kill();
         broker.restart();
@@ -157,18 +167,19 @@ public final class KafkaDemo implements Callable<Integer> {
       long before = orders.written();
       // Each order yields one total, so this waits for the total of an order that was written after
       // the kill.
-      await(reader, before + 1);
+      steps.awaitTotals(before + 1, "after the kill of " + victim);
       double outage = (System.nanoTime() - since) / 1e9;
       say(
           "%s was killed%s; new orders are added up after %.1f s"
               .formatted(victim, name.isEmpty() ? "" : " (" + name + ")", outage));
-      await(reader, before + MORE + random.nextInt(MORE));
-      await(reader, () -> name.isEmpty() || cluster.ready(name));
+      steps.awaitTotals(before + MORE + random.nextInt(MORE), "after the kill of " + victim);
+      steps.await(victim + " is back", () -> name.isEmpty() || cluster.ready(name));
     }
-    Map<String, Total> expected = orders.end();
+    orders.end();
+    steps.await("the last order is written", orders::hasEnded);
     say(orders.written() + " orders were written; waiting for the last totals");
-    await(reader, orders.written());
-    return judge(expected, reader);
+    steps.awaitTotals(orders.written(), "at the end");
+    return judge(orders.expected(), steps.reader());
   }
 
   private int judge(Map<String, Total> expected, Reader reader) {
@@ -179,39 +190,5 @@ public final class KafkaDemo implements Callable<Integer> {
             ? "VERDICT: exact. Each total came once, in order, and the sums are right"
             : "VERDICT: this run failed");
     return right ? ExitCode.OK : ExitCode.FAILED;
-  }
-
-  private static String leader(LocalCluster cluster) throws InterruptedException {
-    long deadline = System.nanoTime() + BOUND.toNanos();
-    while (true) {
-      try {
-        String leader = cluster.admin().cluster().leaderId();
-        if (!leader.isEmpty()) {
-          return leader;
-        }
-      } catch (AdminException e) {
-        if (System.nanoTime() > deadline) {
-          throw e;
-        }
-      }
-      TimeUnit.MILLISECONDS.sleep(50);
-    }
-  }
-
-  private static void await(Reader reader, long count) throws Exception {
-    await(reader, () -> reader.read() >= count);
-  }
-
-  private static void await(Reader reader, Callable<Boolean> condition) throws Exception {
-    long deadline = System.nanoTime() + BOUND.toNanos();
-    while (!condition.call()) {
-      long read = reader.read();
-      if (System.nanoTime() > deadline) {
-        throw new IOException(
-            "the demo has made no progress for 90 s, after "
-                + read
-                + " totals; is the machine busy?");
-      }
-    }
   }
 }

@@ -5,12 +5,14 @@ import io.cairn.demo.kafka.Totals.Total;
 import io.cairn.formats.MessageForm;
 import io.cairn.formats.Messages;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -20,11 +22,19 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /**
  * Writes about 2,000 random purchase orders per second to Kafka, as the input of the demo's job. It
  * also adds up each customer's orders, so that the demo can check the totals that the job computes.
+ * The orders go on until {@link #end} is called.
  */
 final class Orders implements AutoCloseable {
   private static final int CUSTOMERS = 100;
   private static final int AT_ONCE = 20;
 
+  /**
+   * The most orders that may wait for their totals, which is ten seconds of input. Without a limit,
+   * a job on a slow machine would fall behind further and further.
+   */
+  private static final int MAX_BACKLOG = 20_000;
+
+  private final LongSupplier answered;
   private final Producer<String, byte[]> producer;
   private final Map<String, Total> spent = new TreeMap<>();
   private final AtomicLong written = new AtomicLong();
@@ -32,11 +42,24 @@ final class Orders implements AutoCloseable {
   private volatile boolean ended;
   private volatile String failure = "";
 
-  Orders(String brokers) {
+  /**
+   * Starts writing.
+   *
+   * @param answered supplies the number of totals that have arrived
+   */
+  Orders(String brokers, LongSupplier answered) {
+    this.answered = answered;
     // The producer is idempotent by default, so the broker's death does not duplicate an order.
+    // It waits for the broker without a limit, because the demo decides when to give up.
     producer =
         new KafkaProducer<>(
-            Map.of("bootstrap.servers", brokers),
+            Map.of(
+                "bootstrap.servers",
+                brokers,
+                "delivery.timeout.ms",
+                Integer.MAX_VALUE,
+                "max.block.ms",
+                Integer.MAX_VALUE),
             new StringSerializer(),
             new ByteArraySerializer());
     thread.start();
@@ -47,7 +70,7 @@ final class Orders implements AutoCloseable {
     MessageForm<Order> form = Messages.json(Order.class).get();
     try {
       while (!ended) {
-        for (int i = 0; i < AT_ONCE; i++) {
+        for (int i = 0; i < AT_ONCE && written.get() - answered.getAsLong() < MAX_BACKLOG; i++) {
           Order order = new Order("c" + random.nextInt(CUSTOMERS), 1 + random.nextInt(9_999));
           var unused =
               producer.send(
@@ -61,7 +84,6 @@ final class Orders implements AutoCloseable {
         }
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
       }
-      producer.flush();
     } catch (IOException | RuntimeException e) {
       failure = e.toString();
     }
@@ -71,19 +93,30 @@ final class Orders implements AutoCloseable {
     return written.get();
   }
 
-  /** Stops writing, and returns the expected final total of each customer. */
-  Map<String, Total> end() throws IOException, InterruptedException {
-    ended = true;
-    thread.join();
+  /** Throws if an order could not be written. */
+  void requireWell() throws IOException {
     if (!failure.isEmpty()) {
       throw new IOException("the orders could not be written: " + failure);
     }
+  }
+
+  /** Stops writing. The last orders may still be on their way to the broker. */
+  void end() {
+    ended = true;
+  }
+
+  boolean hasEnded() {
+    return !thread.isAlive();
+  }
+
+  /** Returns the expected final total of each customer. Call it once {@link #hasEnded} holds. */
+  Map<String, Total> expected() {
     return spent;
   }
 
   @Override
   public void close() {
     ended = true;
-    producer.close();
+    producer.close(Duration.ZERO);
   }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -26,7 +27,7 @@ final class Reader implements AutoCloseable {
   private final MessageForm<Total> form = Messages.json(Total.class).get();
   private final Map<String, Total> last = new TreeMap<>();
   private final List<String> wrong = new ArrayList<>();
-  private long read;
+  private final AtomicLong arrived = new AtomicLong();
 
   Reader(String brokers, int partitions) {
     consumer =
@@ -42,8 +43,8 @@ final class Reader implements AutoCloseable {
     consumer.seekToBeginning(all);
   }
 
-  /** Reads the totals that have arrived, and returns how many have been read since the start. */
-  long read() throws Exception {
+  /** Reads the totals that have arrived, and waits a moment if there are none. */
+  void read() throws Exception {
     for (ConsumerRecord<byte[], byte[]> message : consumer.poll(PATIENCE)) {
       Total total = form.read(message.value());
       Total before = last.put(total.customer(), total);
@@ -51,9 +52,13 @@ final class Reader implements AutoCloseable {
       if (total.orders() != expected) {
         wrong.add("%s, where order %d was expected".formatted(total, expected));
       }
-      read++;
+      arrived.incrementAndGet();
     }
-    return read;
+  }
+
+  /** Returns how many totals have been read since the start. Any thread may call this method. */
+  long arrived() {
+    return arrived.get();
   }
 
   /** Returns the latest total of each customer. */
