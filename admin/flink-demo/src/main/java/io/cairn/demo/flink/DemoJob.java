@@ -23,9 +23,6 @@ record DemoJob(Path directory, long orders) {
   /** The directory with one file for each start of a source task. */
   static final String TALLIES = "tallies";
 
-  /** While this file exists, the source tasks are blocked. */
-  static final String HOLD = "hold";
-
   /** Creates the directory, and writes the SQL file into it. */
   static DemoJob create(Path directory, long orders) throws IOException {
     DemoJob job = new DemoJob(directory, orders);
@@ -44,12 +41,8 @@ record DemoJob(Path directory, long orders) {
     return directory.resolve("orders.sql");
   }
 
-  void hold() throws IOException {
-    Files.createFile(directory.resolve(HOLD));
-  }
-
-  void release() throws IOException {
-    Files.delete(directory.resolve(HOLD));
+  Signals signals() {
+    return new Signals(directory);
   }
 
   /** Returns how often a source task has started. */

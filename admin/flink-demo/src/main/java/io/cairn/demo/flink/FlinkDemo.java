@@ -1,10 +1,13 @@
 package io.cairn.demo.flink;
 
 import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.DemoSurroundings;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.ExitCode;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
@@ -33,7 +36,14 @@ import picocli.CommandLine.Spec;
 public final class FlinkDemo implements Callable<Integer> {
   private static final String ROW = "%-36s%12s%12s%n";
 
+  /**
+   * Flink's timeouts in seconds. The first is about the shortest with which a living leader keeps
+   * its session on an idle machine. If a busy machine disturbs the run, the next one is tried.
+   */
+  private static final List<Integer> TIMEOUTS = List.of(3, 12, 40);
+
   private final long startNanos = System.nanoTime();
+  private int flinkTimeoutSeconds;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -59,13 +69,13 @@ public final class FlinkDemo implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     ClusterPlan plan = ClusterPlan.small("cairn-demo-flink", ClusterPlan.Store.FILE, keep);
-    try (LocalCluster cluster = LocalCluster.create(plan, step -> {})) {
+    try (LocalCluster cluster = LocalCluster.create(plan, new DemoSurroundings(), step -> {})) {
       Path directory = cluster.directory();
       if (keep) {
         say("everything is kept in " + directory);
       }
       Jars jars = Jars.find(directory);
-      Failover flink = onFlink(DemoJob.create(directory.resolve("flink"), orders()), jars);
+      Failover flink = onFlink(directory, jars);
       say("Cairn: starting 3 coordinators and 2 agents");
       Failover cairn =
           Failover.measure(
@@ -76,18 +86,27 @@ public final class FlinkDemo implements Callable<Integer> {
     }
   }
 
-  /**
-   * Returns the size of the input, which is read at 1,000 orders a second. The input must outlast
-   * Flink's failover, because the table's sink commits without a checkpoint when its input ends.
-   */
+  /** Returns the size of the input. Flink's tasks read on until they miss their leader. */
   private long orders() {
     return flinkDefaults ? 70_000 : 20_000;
   }
 
-  private Failover onFlink(DemoJob job, Jars jars) throws Exception {
-    say("Flink: starting ZooKeeper, 2 JobManagers and 2 TaskManagers");
-    try (FlinkEngine engine = new FlinkEngine(job.directory(), jars, !flinkDefaults)) {
-      return Failover.measure(engine, job, step -> say("Flink: " + step));
+  private Failover onFlink(Path directory, Jars jars) throws Exception {
+    Iterator<Integer> timeouts = (flinkDefaults ? List.of(0) : TIMEOUTS).iterator();
+    for (int run = 1; ; run++) {
+      flinkTimeoutSeconds = timeouts.next();
+      DemoJob job =
+          DemoJob.create(directory.resolve(run == 1 ? "flink" : "flink-" + run), orders());
+      say("Flink: starting ZooKeeper, 2 JobManagers and 2 TaskManagers");
+      try (FlinkEngine engine = new FlinkEngine(job.directory(), jars, flinkTimeoutSeconds)) {
+        return Failover.measure(engine, job, step -> say("Flink: " + step));
+      } catch (DisturbedException e) {
+        if (!timeouts.hasNext()) {
+          throw e;
+        }
+        say("Flink: " + e.getMessage());
+        say("Flink: timeouts of " + flinkTimeoutSeconds + " s may be too short; starting over");
+      }
     }
   }
 
@@ -108,7 +127,10 @@ public final class FlinkDemo implements Callable<Integer> {
         "  orders in the output, of " + count(orders()), run -> count(run.committedOrders()));
     out.println();
     if (!flinkDefaults) {
-      out.println("Flink's timeouts were shortened to 3 s. --flink-defaults leaves them alone.");
+      out.println(
+          "Flink's timeouts were shortened to "
+              + flinkTimeoutSeconds
+              + " s. --flink-defaults leaves them alone.");
     }
     boolean exact = cairn.committedOrders() == orders() && cairn.output().equals(flink.output());
     out.println(

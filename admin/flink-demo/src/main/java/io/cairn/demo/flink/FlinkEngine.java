@@ -15,13 +15,16 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -37,12 +40,8 @@ final class FlinkEngine implements Engine, AutoCloseable {
       "org.apache.flink.shaded.zookeeper3.org.apache.zookeeper.server.ZooKeeperServerMain";
   private static final String LEADER = "jobmanager-1";
 
-  /** Timeouts for a quick failover. With much shorter ones, living leaders lose their session. */
-  private static final List<String> TUNED =
-      List.of(
-          "high-availability.zookeeper.client.session-timeout=3s",
-          "heartbeat.interval=500ms",
-          "heartbeat.timeout=3s");
+  /** A request that takes longer is repeated. */
+  private static final Duration REQUEST_BOUND = Duration.ofSeconds(10);
 
   private final Path directory;
   private final Jars jars;
@@ -56,7 +55,13 @@ final class FlinkEngine implements Engine, AutoCloseable {
   private final int standbyPort;
   private String jobPath = "";
 
-  FlinkEngine(Path directory, Jars jars, boolean tuned) throws IOException {
+  /**
+   * Chooses the cluster's ports and settings, and starts nothing yet.
+   *
+   * @param timeoutSeconds the timeout of ZooKeeper's sessions and of the heartbeats, or 0 for
+   *     Flink's defaults
+   */
+  FlinkEngine(Path directory, Jars jars, int timeoutSeconds) throws IOException {
     this.directory = directory;
     this.jars = jars;
     List<Integer> ports = FreePorts.find(3);
@@ -77,28 +82,41 @@ final class FlinkEngine implements Engine, AutoCloseable {
     settings.add("execution.checkpointing.dir=file://" + directory.resolve("checkpoints"));
     settings.add("web.refresh-interval=100ms"); // The REST API caches its answers for this long.
     settings.add("web.submit.enable=false");
-    settings.addAll(tuned ? TUNED : List.of());
+    if (timeoutSeconds > 0) {
+      settings.add("high-availability.zookeeper.client.session-timeout=" + timeoutSeconds + "s");
+      settings.add("heartbeat.interval=500ms");
+      settings.add("heartbeat.timeout=" + timeoutSeconds + "s");
+      // A call must not time out before a heartbeat does. Flink's default is 10 s.
+      settings.add("pekko.ask.timeout=" + Math.max(10, 3 * timeoutSeconds) + "s");
+    }
   }
 
   @Override
   public void start(DemoJob job) throws Exception {
     startZooKeeper();
-    // The first JobManager becomes the leader, because the second one starts only afterwards.
     startFlink(LEADER, "jobmanager", List.of("rest.port=" + leaderPort));
-    Await.until("Flink has a leader", () -> get(leaderPort, "overview").has("taskmanagers"));
-    startFlink("jobmanager-2", "jobmanager", List.of("rest.port=" + standbyPort));
+    Await.until(this, "Flink has a leader", () -> get(leaderPort, "overview").has("taskmanagers"));
     for (int number = 1; number <= DemoJob.PARALLELISM; number++) {
       startFlink("taskmanager-" + number, "taskmanager", List.of());
     }
     Await.until(
+        this,
         "Flink's TaskManagers have registered",
-        () -> get(standbyPort, "overview").path("taskmanagers").asInt() == DemoJob.PARALLELISM);
+        () -> get(leaderPort, "overview").path("taskmanagers").asInt() == DemoJob.PARALLELISM);
     List<String> ofClient = new ArrayList<>(DemoJob.SETTINGS);
     ofClient.add("execution.target=remote");
     startFlink("client", job.script().toString(), ofClient);
-    Objects.requireNonNull(processes.get("client")).awaitSuccess(Await.BOUND);
-    processes.remove("client");
-    jobPath = "jobs/" + get(leaderPort, "jobs").requiredAt("/jobs/0/id").asText();
+    Await.submitted(this, Objects.requireNonNull(processes.remove("client")));
+    Await.until(this, "the job's tasks have started", () -> job.taskStarts() > 0);
+    // The standby starts only now. So the first JobManager leads unless the job has restarted.
+    startFlink("jobmanager-2", "jobmanager", List.of("rest.port=" + standbyPort));
+    Await.until(this, "Flink's standby JobManager knows the job", this::findJob);
+  }
+
+  private boolean findJob() throws IOException, InterruptedException {
+    String id = get(standbyPort, "jobs").at("/jobs/0/id").asText();
+    jobPath = "jobs/" + id;
+    return !id.isEmpty();
   }
 
   /**
@@ -139,21 +157,16 @@ final class FlinkEngine implements Engine, AutoCloseable {
   }
 
   @Override
-  public long checkpointInProgress() throws IOException, InterruptedException {
-    JsonNode newest = get(leaderPort, jobPath + "/checkpoints").path("history").path(0);
-    return newest.path("status").asText().equals("IN_PROGRESS") ? newest.path("id").asLong() : 0;
-  }
-
-  @Override
-  public void killLeader() {
+  public boolean killLeader() {
     Objects.requireNonNull(processes.remove(LEADER)).kill();
+    return true;
   }
 
   /** A new JobManager restores the newest checkpoint that has completed. */
   @Override
-  public boolean hasCompleted(long checkpoint) throws IOException, InterruptedException {
-    return get(standbyPort, jobPath + "/checkpoints").requiredAt("/latest/restored/id").asLong()
-        >= checkpoint;
+  public Optional<Boolean> hasCompleted(long checkpoint) throws IOException, InterruptedException {
+    JsonNode restored = get(standbyPort, jobPath + "/checkpoints").at("/latest/restored/id");
+    return restored.isNumber() ? Optional.of(restored.asLong() == checkpoint) : Optional.empty();
   }
 
   @Override
@@ -161,18 +174,29 @@ final class FlinkEngine implements Engine, AutoCloseable {
     return get(standbyPort, jobPath + "/status").path("status").asText().equals("FINISHED");
   }
 
-  /** Reads from a JobManager's REST API. Returns a missing node while its port is still closed. */
-  private JsonNode get(int port, String path) throws IOException, InterruptedException {
+  @Override
+  public void requireAlive() throws IOException {
     for (ChildProcess process : processes.values()) {
       if (!process.alive()) {
-        throw new IOException(process.endedTooEarly());
+        throw new DisturbedException("a process has ended unexpectedly:" + process.described());
       }
     }
+  }
+
+  @Override
+  public String describedJob() throws IOException, InterruptedException {
+    int port = processes.containsKey(LEADER) ? leaderPort : standbyPort;
+    String status = get(port, "jobs").at("/jobs/0/status").asText();
+    return status.isEmpty() ? "Flink does not report the job" : "the job is " + status;
+  }
+
+  /** Reads from a JobManager's REST API. Returns a missing node while it does not answer. */
+  private JsonNode get(int port, String path) throws IOException, InterruptedException {
     URI uri = URI.create("http://" + HOST + ":" + port + "/" + path);
     try {
-      HttpRequest request = HttpRequest.newBuilder(uri).timeout(Await.BOUND).build();
+      HttpRequest request = HttpRequest.newBuilder(uri).timeout(REQUEST_BOUND).build();
       return json.readTree(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
-    } catch (ConnectException e) {
+    } catch (ConnectException | HttpTimeoutException e) {
       return MissingNode.getInstance();
     }
   }

@@ -6,10 +6,7 @@ CREATE TABLE orders (
   amount AS MOD(id * id, 97),
   ts AS TO_TIMESTAMP_LTZ(id, 3),
   WATERMARK FOR ts AS ts
-) WITH (
-  'connector' = 'datagen', 'rows-per-second' = '1000',
-  'fields.id.kind' = 'sequence', 'fields.id.start' = '1', 'fields.id.end' = '${orders}'
-);
+) WITH ('connector' = 'demo-orders', 'orders' = '${orders}', 'signals' = '${directory}');
 
 CREATE TABLE revenue (orders BIGINT, shop INT, window_start TIMESTAMP(3), total BIGINT) WITH (
   'connector' = 'filesystem', 'path' = '${directory}/output', 'format' = 'csv',
