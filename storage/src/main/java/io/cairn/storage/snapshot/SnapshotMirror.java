@@ -81,7 +81,7 @@ public final class SnapshotMirror implements LocalFiles {
       BlockReader blocks = new BlockReader(segments, task);
       for (SnapshotIndex.StoredFile stored : filesOf(jobRoot, task, snapshot)) {
         SnapshotFile file = stored.file();
-        if (verified.contains(nameOf(file))) {
+        if (verified.contains(nameOf(file)) && Files.exists(directory.resolve(nameOf(file)))) {
           continue;
         }
         if (read >= STEP_BYTES) {
@@ -128,7 +128,7 @@ public final class SnapshotMirror implements LocalFiles {
   private boolean add(SnapshotIndex.StoredFile stored, LocalFiles nearby, BlockReader blocks)
       throws IOException {
     String name = nameOf(stored.file());
-    Path partial = directory.resolve(PARTIAL);
+    Path partial = Files.createDirectories(directory).resolve(PARTIAL);
     Files.deleteIfExists(partial);
     boolean download = !nearby.place(stored.file(), partial);
     if (download) {

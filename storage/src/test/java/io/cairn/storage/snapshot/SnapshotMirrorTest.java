@@ -193,4 +193,14 @@ final class SnapshotMirrorTest {
     Files.delete(mirrored().get(0));
     assertEquals(2_000, restore(local, stored, mirror));
   }
+
+  @Test
+  void filesThatAnotherProgramHasDeletedAreFetchedAgain() throws Exception {
+    StoredSnapshot stored = upload(snapshot(WRITER, 100_000, 1, 2));
+    SnapshotMirror.Progress first = advance(stored);
+    Files.move(directory.resolve("mirror"), directory.resolve("trash"));
+
+    assertEquals(new SnapshotMirror.Progress(200_000, 0), first);
+    assertEquals(first, advance(stored));
+  }
 }

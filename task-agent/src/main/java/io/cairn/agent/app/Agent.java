@@ -117,6 +117,7 @@ public final class Agent implements AutoCloseable {
     thread = essentialThread("agent", faults);
     AgentThread heartbeats = essentialThread("heartbeat", faults);
     KnownCluster cluster = KnownCluster.read(directory.identity());
+    var unusedRepairs = resources.own(directory.watch(cluster, ended::complete));
     HistoryWriter events = resources.own(HistoryWriter.open(directory.history(), config.id()));
     AgentHistory history = new AgentHistory(events);
     dataPlane = startDataPlane(cluster);
@@ -289,7 +290,14 @@ public final class Agent implements AutoCloseable {
           elsewhere.port());
       return elsewhere;
     } catch (IOException e) {
-      throw config.faults().top("metrics", "no port is free: " + e.getMessage());
+      throw config
+          .faults()
+          .top(
+              "metrics",
+              wanted.host()
+                  + " cannot be bound ("
+                  + e.getMessage()
+                  + "); set metrics.bind to an address of this machine");
     }
   }
 

@@ -100,6 +100,9 @@ final class RunRecord implements AutoCloseable {
     memory.look();
     if (updates++ % UPDATES_PER_COUNT == 0) {
       kernelKills = memory.kernelKills();
+      if (Files.notExists(file)) {
+        written = ""; // Someone has deleted the file.
+      }
     }
     if (memoryShortage().isEmpty()) {
       suspects.clear();

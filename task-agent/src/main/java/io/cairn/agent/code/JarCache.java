@@ -75,6 +75,15 @@ final class JarCache {
     }
   }
 
+  /** Says that the blob store lacks a jar. */
+  static final class NotStoredException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    NotStoredException(NoSuchFileException cause) {
+      super(cause.getMessage(), cause);
+    }
+  }
+
   private record Unpinned(String sha256, Attributes attributes) {}
 
   JarCache(BlobStore store, Path directory, Policy policy) {
@@ -88,7 +97,7 @@ final class JarCache {
    * call {@link #unpin} once, unless this method throws.
    *
    * @param remote the jar's path in the blob store
-   * @throws NoSuchFileException if the blob store lacks the jar
+   * @throws NotStoredException if the blob store lacks the jar
    * @throws IOException if the jar cannot be fetched, or does not match the hash
    */
   Path pin(String sha256, String remote) throws IOException {
@@ -109,6 +118,10 @@ final class JarCache {
         }
       }
       return file;
+    } catch (NoSuchFileException e) {
+      unpin(sha256);
+      throw new IOException(
+          e.getFile() + " has been deleted from the agent's disk; exempt dataDir from cleaning", e);
     } catch (Throwable e) {
       unpin(sha256);
       throw e;
@@ -144,9 +157,9 @@ final class JarCache {
   }
 
   private void download(String sha256, String remote, Path file) throws IOException {
-    Path fetching = Files.createTempFile(directory, FETCHING, SUFFIX);
+    Path fetching = Files.createTempFile(Files.createDirectories(directory), FETCHING, SUFFIX);
     try {
-      try (BlobInput jar = store.open(remote);
+      try (BlobInput jar = open(remote);
           OutputStream out = Files.newOutputStream(fetching)) {
         if (jar.length() > MAX_BYTES) {
           throw new IOException(
@@ -160,6 +173,14 @@ final class JarCache {
       Files.move(fetching, file, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(fetching);
+    }
+  }
+
+  private BlobInput open(String remote) throws IOException {
+    try {
+      return store.open(remote);
+    } catch (NoSuchFileException e) {
+      throw new NotStoredException(e);
     }
   }
 

@@ -4,7 +4,7 @@ import io.cairn.agent.snapshot.JobPaths;
 import io.cairn.protocol.v1.Library;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +57,11 @@ public final class JobJars {
       return new JobClassPath(jar, files);
     }
 
+    /** Returns whether another program has deleted one of the files. */
+    boolean hasLostFiles() {
+      return Files.notExists(jar) || files.stream().anyMatch(Files::notExists);
+    }
+
     @Override
     public void close() {
       if (closed.compareAndSet(false, true)) {
@@ -75,7 +80,7 @@ public final class JobJars {
     Pinned pinned;
     try {
       pinned = new Pinned(jarSha256, jars.pin(jarSha256, JobPaths.jar(jarSha256)));
-    } catch (NoSuchFileException e) {
+    } catch (JarCache.NotStoredException e) {
       throw new IOException("the job's jar is not in the blob store: " + e.getMessage(), e);
     }
     try {
@@ -100,7 +105,7 @@ public final class JobJars {
     String path = JobPaths.library(library);
     try {
       return libraries.pin(library.getSha256(), path);
-    } catch (NoSuchFileException e) {
+    } catch (JarCache.NotStoredException e) {
       throw new IOException(
           "the library %s is not in the blob store (%s); upload it again with POST /libraries, or"
                   .formatted(library.getName(), path)

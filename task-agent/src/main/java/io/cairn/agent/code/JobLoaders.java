@@ -37,6 +37,7 @@ import org.slf4j.LoggerFactory;
  *   <li>when the job has ended, or has had no task here for {@link #IDLE} and for longer than a
  *       restart can take;
  *   <li>when the initialization of a class has failed, which the JVM never tries again;
+ *   <li>when one of its jars has been deleted from the disk;
  *   <li>when a task has not ended within its cancellation timeout.
  * </ul>
  *
@@ -150,6 +151,7 @@ public final class JobLoaders implements AutoCloseable {
   Entry take(long jobId, JobSpec spec) throws IOException {
     JobSpec code = spec.toBuilder().clearGraph().clearPolicy().build();
     retire(entry -> entry.loader.jobId() == jobId && !entry.code.equals(code));
+    dropIfFilesAreLost(jobId);
     if (libraryIsTaken.getAndSet(false)) {
       // A closed loader gives up its native libraries only when it is collected.
       System.gc();
@@ -172,6 +174,17 @@ public final class JobLoaders implements AutoCloseable {
       }
     }
     return opened;
+  }
+
+  private void dropIfFilesAreLost(long jobId) {
+    Entry kept;
+    synchronized (this) {
+      kept = reusable.get(jobId);
+    }
+    if (kept != null && kept.files.hasLostFiles()) { // The disk may hang, so this holds no lock.
+      retire(kept::equals);
+    }
+    discard(one -> one.loader().jobId() == jobId && one.files().hasLostFiles());
   }
 
   /** Returns how long an unused loader is kept, which is twice the job's longest restart delay. */

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.agent.Thrown;
 import io.cairn.agent.app.StoredJars;
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.protocol.v1.JobSpec;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -72,6 +73,17 @@ final class JobLoadersTest {
     assertTrue(isOpen(first));
     assertSame(first, run(1, spec, entry -> loaders.ended(1)));
     assertFalse(isOpen(first));
+  }
+
+  @Test
+  void jarsThatWereDeletedFromTheDiskAreFetchedAgain() throws Exception {
+    JobClassLoader first = run();
+    Directories.delete(directory);
+
+    JobClassLoader second = run();
+
+    assertNotSame(first, second);
+    assertNotNull(second.getResource("a"));
   }
 
   @Test

@@ -141,6 +141,9 @@ public final class HistoryWriter implements Closeable {
   }
 
   private void flush() throws IOException {
+    if (Files.notExists(path)) { // Someone has deleted the file, so nobody could read more of it.
+      reopen();
+    }
     if (position + lines.size() > maxBytes) {
       rotate();
     }
@@ -167,6 +170,11 @@ public final class HistoryWriter implements Closeable {
   private void rotate() throws IOException {
     file.close();
     Files.move(path, old(path), StandardCopyOption.REPLACE_EXISTING);
+    reopen();
+  }
+
+  private void reopen() throws IOException {
+    file.close();
     file = append(path);
     position = file.getFilePointer();
   }

@@ -39,6 +39,16 @@ final class HistoryTest {
   }
 
   @Test
+  void aFileThatWasDeletedIsMadeAgain() throws Exception {
+    Path file = dir.resolve("h");
+    try (HistoryWriter writer = HistoryWriter.open(file, "a1")) {
+      Files.delete(file);
+      writer.write("later", Map.of());
+    }
+    assertEquals("later", HistoryReader.read(file).get(0).kind());
+  }
+
+  @Test
   void aLineTornByAKillIsLeftOutAndTheNextRunStartsOnItsOwnLine() throws Exception {
     Path file = dir.resolve("h");
     try (HistoryWriter writer = HistoryWriter.open(file, "a1")) {
