@@ -1,5 +1,6 @@
 package io.cairn.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +23,18 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class LauncherTest {
   private static final long GIB = 1L << 30;
+
+  /** Prints its options, with those of its variables and files. As a server, it then waits. */
+  private static final String JAVA =
+      """
+      #!/bin/sh
+      printf '%s\\n' "$@" $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS "LANGUAGE=$LANGUAGE"
+      for word; do case $word in @/dev/*) tr ' ' '\\n' <"${word#@}" ;; esac; done
+      [ -z "$SERVES" ] || { echo ready; read -r _; }
+      """;
+
+  private static final List<String> VARIABLES =
+      List.of("CAIRN_JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
   @TempDir Path home;
 
@@ -33,7 +47,7 @@ class LauncherTest {
     Path java = home.resolve("java/bin/java");
     Files.createDirectories(java.getParent());
     Files.writeString(home.resolve("java/release"), "JAVA_VERSION=\"17.0.1\"\n");
-    Files.writeString(java, "#!/bin/sh\nprintf '%s\\n' \"$@\"\n");
+    Files.writeString(java, JAVA);
     assertTrue(java.toFile().setExecutable(true));
   }
 
@@ -106,5 +120,75 @@ class LauncherTest {
       String others = "-XX:+UseCompressedOops -XX:+DisableExplicitGC";
       assertTrue(options("flink", "run", Map.of(variable, others)).contains(serial));
     }
+  }
+
+  /** Returns the options of a command that runs while an agent has the same variable. */
+  private List<String> besideAServer(String variable, String shared, String own) throws Exception {
+    ProcessBuilder agent = new ProcessBuilder("bash", "bin/cairn", "agent", "--config", "a.yaml");
+    agent.environment().keySet().removeAll(VARIABLES);
+    agent
+        .environment()
+        .putAll(Map.of("JAVA_HOME", home + "/java", "SERVES", "yes", variable, shared));
+    Process server = agent.directory(home.toFile()).start();
+    try {
+      List<String> ofServer =
+          server.inputReader(UTF_8).lines().takeWhile(line -> !line.equals("ready")).toList();
+      assertTrue(ofServer.containsAll(List.of(shared.split(" ", -1))), ofServer.toString());
+      return options("flink", "run", Map.of(variable, shared + "\n" + own));
+    } finally {
+      server.destroyForcibly().waitFor();
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aCommandLeavesAServerItsPortsFilesAndMemory() throws Exception {
+    List<String> exclusive =
+        List.of(
+            "-Dcom.sun.management.jmxremote.port=9010",
+            "-agentlib:jdwp=transport=dt_socket,server=y,address=5005",
+            "-javaagent:exporter.jar=9404:rules.yaml",
+            "-Xlog:gc*:file=gc.log",
+            "-verbose:gc",
+            "-XX:StartFlightRecording=filename=a.jfr",
+            "-XX:HeapDumpPath=heap.hprof",
+            "-Xms4g",
+            "-XX:+AlwaysPreTouch");
+    List<String> shared = List.of("-Xmx4g", "-Djavax.net.ssl.trustStore=t.p12", "-XX:+UseG1GC");
+    String all = String.join(" ", exclusive) + " " + String.join(" ", shared);
+    for (String variable : VARIABLES) {
+      List<String> options = besideAServer(variable, all, "");
+
+      assertEquals(List.of(), options.stream().filter(exclusive::contains).toList(), variable);
+      assertTrue(options.containsAll(shared), options.toString());
+      assertFalse(options.contains("-Xmx512m"), options.toString());
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aCommandKeepsWhatOnlyItWasGiven() throws Exception {
+    String own = "-Xlog:gc:file=command.log";
+    assertTrue(besideAServer("CAIRN_JAVA_OPTS", own + ".1", own).contains(own));
+  }
+
+  @Test
+  @Tag("slow")
+  void aServersFileOfOptionsIsSortedOutToo() throws Exception {
+    Files.writeString(home.resolve("options"), "# -Dno=1\n-Xlog:gc:gc.log\n-Dkept=1 # -Dno=2\n");
+    for (String option : List.of("@options", "-XX:VMOptionsFile=options")) {
+      List<String> options = besideAServer("JDK_JAVA_OPTIONS", option, "");
+
+      assertEquals(
+          List.of("-Dkept=1"),
+          options.stream()
+              .filter(one -> one.matches("-D(no|kept).*|-Xlog:gc.*|.*options"))
+              .toList());
+    }
+  }
+
+  @Test
+  void theCLibrarySpeaksEnglishToEveryProcess() throws Exception {
+    assertTrue(options("agent", Map.of("LANGUAGE", "de")).contains("LANGUAGE=C"));
   }
 }

@@ -43,6 +43,10 @@ public final class JavaOptions {
           "java.util.concurrent.atomic",
           "java.util.concurrent.locks");
 
+  /** The environment variables from which every JVM takes options. */
+  public static final List<String> VARIABLES =
+      List.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS");
+
   private JavaOptions() {}
 
   /** Returns the options for a process with the same Java version and class path as this one. */

@@ -1,5 +1,6 @@
 package io.cairn.cli.classes;
 
+import io.cairn.process.JavaOptions;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -145,11 +146,10 @@ final class ClassArchive {
     Path part = directory.resolve(list.getFileName() + ".part");
     try {
       Files.write(list, ClassList.ofThisJvm());
-      Process java =
-          new ProcessBuilder(command(list, part, asked))
-              .redirectErrorStream(true)
-              .redirectOutput(log.toFile())
-              .start();
+      ProcessBuilder child = new ProcessBuilder(command(list, part, asked));
+      // With this process's options, the child would also want its ports, files and heap.
+      child.environment().keySet().removeAll(JavaOptions.VARIABLES);
+      Process java = child.redirectErrorStream(true).redirectOutput(log.toFile()).start();
       Runtime.getRuntime().addShutdownHook(new Thread(() -> interrupt(java), "class-archive-end"));
       Files.writeString(lock, String.valueOf(java.pid()));
       boolean ended = java.waitFor(BOUND_SECONDS, TimeUnit.SECONDS);

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Builds the command line of a child JVM that uses the same Java installation as this one. If two
@@ -133,7 +132,7 @@ public final class Jvm {
   }
 
   private static boolean environmentChoosesCollector() {
-    return Stream.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS")
+    return JavaOptions.VARIABLES.stream()
         .anyMatch(name -> COLLECTOR.matcher(System.getenv().getOrDefault(name, "")).find());
   }
 
