@@ -50,6 +50,10 @@ final class Failures {
   private static final Pattern ROW_DETAIL =
       Pattern.compile("(?s)(Batch entry \\d+ .*? was aborted: |\\s+(Detail|Where): .*)");
 
+  /** Matches the details that follow that driver's message, whatever language their labels have. */
+  private static final Pattern LABELED_DETAIL =
+      Pattern.compile("(?s)\\n  (?!Hint:|Position:)\\S[^:\\n]{0,30}: .*");
+
   /**
    * The SQLSTATEs of a lost connection, a conflict, a lack of resources, a shutdown and a
    * switchover.
@@ -175,13 +179,23 @@ final class Failures {
           message == null || cause instanceof Error || cause instanceof UnknownHostException
               ? cause.toString()
               : message;
-      String shown = hide(ROW_DETAIL.matcher(part).replaceAll("")).replaceFirst("\\.$", "");
+      String shown = hide(withoutRows(cause, part)).replaceFirst("\\.$", "");
       if (parts.stream().noneMatch(earlier -> earlier.contains(shown))) {
         parts.add(shown);
       }
     }
     String line = String.join(": ", parts);
     return line.length() > MAX_CHARACTERS ? line.substring(0, MAX_CHARACTERS) + "…" : line;
+  }
+
+  /** Removes the values that PostgreSQL's driver quotes. It writes in the language of the JVM. */
+  private static String withoutRows(Throwable cause, String message) {
+    if (message.contains("getNextException") && !message.contains("Batch entry ")) {
+      return "a batch of statements was aborted"; // Nothing marks the end of the statement.
+    }
+    String rest = ROW_DETAIL.matcher(message).replaceAll("");
+    boolean ofPostgres = (cause.getClass().getName() + message).contains("org.postgresql.");
+    return ofPostgres ? LABELED_DETAIL.matcher(rest).replaceAll("") : rest;
   }
 
   /** Returns a text as one line, without passwords. */

@@ -36,6 +36,20 @@ final class RowErrors {
    */
   private static final Set<Integer> IN_SQLITE = Set.of(18, 19, 20);
 
+  /** The routines of PostgreSQL that refuse a row as too large for a page or an index. */
+  private static final Set<String> ROW_TOO_LARGE =
+      Set.of(
+          "RelationGetBufferForTuple",
+          "index_form_tuple",
+          "index_form_tuple_context",
+          "_bt_check_third_page",
+          "_hash_doinsert",
+          "GinFormTuple",
+          "gistSplit",
+          "spgdoinsert",
+          "brin_doinsert",
+          "brin_doupdate");
+
   private static final int TRIGGER_IN_H2 = 90044;
 
   /**
@@ -74,12 +88,17 @@ final class RowErrors {
   }
 
   private static boolean inPostgres(SQLException error, boolean byClass) {
+    // The English texts serve other databases that speak PostgreSQL's protocol.
     String line = line(error);
+    String routine = PostgresOrigin.routine(error);
     return switch (Failures.state(error)) {
       case "2200H" -> false; // A sequence has run out.
-      case "54000" -> line.contains("row"); // The row is too large for a page or an index.
-      case "42501" -> line.contains("new row violates row-level security");
-      case "22023" -> !line.startsWith("No value specified for parameter");
+      case "54000" -> ROW_TOO_LARGE.contains(routine) || line.contains("row");
+      case "42501" ->
+          routine.equals("ExecWithCheckOptions")
+              || line.contains("new row violates row-level security");
+      case "22023" ->
+          !PostgresOrigin.isDriver(error); // The driver says so if a parameter has no value.
       default -> byClass || (isRaised(error) && !Failures.stateClass(error).equals("42"));
     };
   }
@@ -92,6 +111,7 @@ final class RowErrors {
     return Set.of("45", "P0").contains(Failures.stateClass(error))
         || error.getErrorCode() == 1644
         || error.getErrorCode() == TRIGGER_IN_H2
+        || PostgresOrigin.routine(error).equals("exec_stmt_raise")
         || String.valueOf(error.getMessage()).lines().anyMatch(l -> l.endsWith(" at RAISE"));
   }
 
