@@ -16,6 +16,7 @@ import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.localcluster.Loopback;
+import io.cairn.process.launch.Launch;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,8 +53,27 @@ class TakeoverIT {
   private LocalCluster cluster;
   private JobHandle job;
 
-  /** The lease is so long that only the proof of death can explain a takeover. */
+  /**
+   * The lease is so long that only the proof of death can explain a takeover. The C library speaks
+   * German, so that proof must not depend on the text of an error.
+   */
   private static final class LongLease extends Loopback {
+    private final Map<String, String> german;
+
+    LongLease(Path locales) throws Exception {
+      german = Map.of("LOCPATH", locales.toString(), "LC_ALL", "de_DE", "LANGUAGE", "de");
+      Launch.of("localedef", "-i", "de_DE", "-f", "ISO-8859-1", locales + "/de_DE")
+          .run(BOUND)
+          .requireSuccess();
+      String said = Launch.of("cat", "/missing").with(german).run(BOUND).output();
+      assertTrue(said.contains("Datei"), "install Debian's libc-l10n: " + said);
+    }
+
+    @Override
+    public Map<String, String> environment(String id) {
+      return german;
+    }
+
     @Override
     public String patience() {
       return "agentLeaseMillis: 60000\nraft: {electionTimeoutMillis: 3000}\n";
@@ -66,7 +86,7 @@ class TakeoverIT {
         ClusterPlan.small("takeover", ClusterPlan.Store.FILE, false)
             .withCoordinators(List.of("c1"))
             .withAgents(List.of("a1", "a2", "a3"), 8, List.of());
-    try (LocalCluster started = LocalCluster.create(plan, new LongLease(), log::info)) {
+    try (LocalCluster started = LocalCluster.create(plan, new LongLease(files), log::info)) {
       cluster = started;
       cluster.start();
       submit();

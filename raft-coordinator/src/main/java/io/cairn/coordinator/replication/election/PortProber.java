@@ -4,29 +4,32 @@ import io.cairn.coordinator.replication.election.LeaderWatch.ProbeResult;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
+import java.nio.channels.SocketChannel;
+import java.util.concurrent.TimeUnit;
 
 /** Finds out whether a process is listening on a port, by connecting to it. */
 public final class PortProber {
+  /**
+   * Java throws the same exception for a refusal and for an attempt that the kernel has given up,
+   * and the message is in the machine's language. But Linux tries for at least three seconds, so an
+   * earlier failure is a refusal.
+   */
+  private static final long REFUSAL_NANOS = TimeUnit.MILLISECONDS.toNanos(2_500);
+
   private PortProber() {}
 
   /** Connects to a port and closes the connection at once. It blocks until there is a result. */
   public static ProbeResult probe(String host, int port, int timeoutMillis) {
-    try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(host, port), timeoutMillis);
+    InetSocketAddress address = new InetSocketAddress(host, port);
+    long begun = System.nanoTime();
+    // Unlike a plain socket, a channel never asks a proxy, whose refusal would prove nothing.
+    try (SocketChannel channel = SocketChannel.open()) {
+      channel.socket().connect(address, timeoutMillis);
       return ProbeResult.ACCEPTS;
-    } catch (ConnectException refused) {
-      return isRefusal(refused) ? ProbeResult.REFUSES : ProbeResult.SILENT;
-    } catch (IOException late) {
+    } catch (ConnectException e) {
+      return System.nanoTime() - begun < REFUSAL_NANOS ? ProbeResult.REFUSES : ProbeResult.SILENT;
+    } catch (IOException lateOrUnreachable) {
       return ProbeResult.SILENT;
     }
-  }
-
-  /**
-   * Returns whether the connection was refused. A missing route or a timeout can cause the same
-   * type of exception, so only the exception's message identifies a refusal.
-   */
-  private static boolean isRefusal(ConnectException e) {
-    return String.valueOf(e.getMessage()).contains("refused");
   }
 }
