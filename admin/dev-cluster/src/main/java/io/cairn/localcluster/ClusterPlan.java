@@ -2,6 +2,7 @@ package io.cairn.localcluster;
 
 import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
+import io.cairn.process.LoopbackAddress;
 import io.cairn.process.launch.Jvm;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,6 +68,10 @@ public record ClusterPlan(
         throw new CliException(
             ExitCode.USAGE,
             "the slim archive has no embedded HDFS; use --store file, or the full archive");
+      }
+      if (this == HDFS && !LoopbackAddress.isIpv4()) {
+        throw new CliException(
+            ExitCode.USAGE, "HDFS needs IPv4, which this machine lacks; use --store file");
       }
       Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
       if (this == HDFS && temporary.toUri().getRawPath().contains("%")) {

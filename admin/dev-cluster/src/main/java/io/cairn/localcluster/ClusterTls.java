@@ -1,5 +1,6 @@
 package io.cairn.localcluster;
 
+import io.cairn.process.LoopbackAddress;
 import io.cairn.process.tls.CertificateAuthority;
 import io.cairn.process.tls.CertificateAuthority.Issued;
 import io.cairn.process.tls.CertificateAuthority.Validity;
@@ -29,7 +30,7 @@ public final class ClusterTls {
 
   private final Path directory;
   private final CertificateAuthority authority;
-  private final Set<String> hosts = new TreeSet<>(Set.of("127.0.0.1", "localhost"));
+  private final Set<String> hosts = new TreeSet<>(Set.of(LoopbackAddress.host(), "localhost"));
 
   private ClusterTls(Path directory, CertificateAuthority authority) {
     this.directory = directory;

@@ -3,12 +3,13 @@ package io.cairn.localcluster;
 import io.cairn.localcluster.Surroundings.Address;
 import io.cairn.process.FreePorts;
 import io.cairn.process.HostPort;
+import io.cairn.process.LoopbackAddress;
 import java.io.IOException;
 import java.util.List;
 
-/** Gives the processes of a local cluster free ports on 127.0.0.1. No port is handed out twice. */
+/** Gives the processes of a local cluster free ports on loopback. No port is handed out twice. */
 public class Loopback implements Surroundings {
-  private static final String HOST = "127.0.0.1";
+  private static final String HOST = LoopbackAddress.host();
   private static final int PORTS_OF_COORDINATOR = 3;
 
   @Override

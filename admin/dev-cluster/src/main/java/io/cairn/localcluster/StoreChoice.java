@@ -1,6 +1,7 @@
 package io.cairn.localcluster;
 
 import io.cairn.cli.hdfs.HadoopFiles;
+import io.cairn.process.LoopbackAddress;
 import io.cairn.process.VisibleText;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobInput;
@@ -37,9 +38,9 @@ public record StoreChoice(ClusterPlan.Store made, String at) {
 
   private static final DateTimeFormatter NOW = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
 
-  /** Returns the default choice, which is a directory if this installation has no HDFS servers. */
+  /** Returns the default choice, which is a directory if HDFS is not installed or has no IPv4. */
   public static StoreChoice usual() {
-    return ClusterPlan.Store.HDFS.isInstalled()
+    return ClusterPlan.Store.HDFS.isInstalled() && LoopbackAddress.isIpv4()
         ? HDFS
         : new StoreChoice(ClusterPlan.Store.FILE, "");
   }

@@ -2,7 +2,6 @@ package io.cairn.process;
 
 import java.io.IOException;
 import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.SocketException;
@@ -23,6 +22,7 @@ import java.util.function.IntSupplier;
  * a different number.
  */
 public final class FreePorts {
+  private static final String HOST = LoopbackAddress.host();
   private static final int LOWEST = 12_000;
   private static final int HIGHEST = 32_000;
   private static final int ATTEMPTS = 5_000;
@@ -54,7 +54,7 @@ public final class FreePorts {
 
   private static boolean claim(int port) {
     try {
-      CLAIMS.add(new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
+      CLAIMS.add(new DatagramSocket(new InetSocketAddress(HOST, port)));
       return true;
     } catch (SocketException taken) {
       return false;
@@ -63,7 +63,7 @@ public final class FreePorts {
 
   private static boolean isFree(int port) throws IOException {
     try (ServerSocket socket = new ServerSocket()) {
-      socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+      socket.bind(new InetSocketAddress(HOST, port));
       return true;
     } catch (SocketException taken) {
       return false;

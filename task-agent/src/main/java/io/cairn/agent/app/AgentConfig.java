@@ -1,6 +1,7 @@
 package io.cairn.agent.app;
 
 import io.cairn.process.HostPort;
+import io.cairn.process.LoopbackAddress;
 import io.cairn.process.config.ConfigException;
 import io.cairn.process.config.ConfigFile;
 import io.cairn.process.config.ConfigSection;
@@ -79,8 +80,7 @@ public record AgentConfig(
 
   private static final int MAX_STOP_SECONDS = 86_400;
 
-  /** The default address of the metrics. */
-  private static final HostPort DEFAULT_METRICS = new HostPort("127.0.0.1", 7501);
+  private static final int DEFAULT_METRICS_PORT = 7501;
 
   /**
    * The address at which the metrics are served.
@@ -176,7 +176,9 @@ public record AgentConfig(
   private static MetricsBind metrics(ConfigSection top) {
     return top.sectionIfPresent("metrics")
         .map(section -> new MetricsBind(section.hostPort("bind"), true))
-        .orElse(new MetricsBind(DEFAULT_METRICS, false));
+        .orElseGet(
+            () ->
+                new MetricsBind(new HostPort(LoopbackAddress.host(), DEFAULT_METRICS_PORT), false));
   }
 
   private static StateMemory stateMemory(ConfigSection top) {
