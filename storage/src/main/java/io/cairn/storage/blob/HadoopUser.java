@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * with its own {@code runAsUser}. Hadoop's own login fails there, even if {@code HADOOP_USER_NAME}
  * is set. Every file system needs a user, also that for S3. This class is thread-safe.
  */
-final class HadoopUser {
+public final class HadoopUser {
   private static final String VARIABLE = "HADOOP_USER_NAME";
 
   /** This is the user of Cairn's image, so a pod keeps its files when it gets another id. */
@@ -26,7 +26,7 @@ final class HadoopUser {
   private HadoopUser() {}
 
   /** Sets the user of a process that does not use Kerberos, if Hadoop cannot find one. */
-  static synchronized void ensure() throws IOException {
+  public static synchronized void ensure() throws IOException {
     try {
       UserGroupInformation unused = UserGroupInformation.getLoginUser();
     } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.cairn.cli.hdfs;
 
+import io.cairn.storage.blob.HadoopUser;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +38,7 @@ public final class EmbeddedHdfs implements Closeable {
    * @throws IOException if a server does not start; no server is left running
    */
   public static EmbeddedHdfs start(Path dir) throws IOException {
+    HadoopUser.ensure();
     Path names = dir.resolve("names");
     // Without this mode, the two servers' metrics would clash, because they have the same names.
     DefaultMetricsSystem.setMiniClusterMode(true);
