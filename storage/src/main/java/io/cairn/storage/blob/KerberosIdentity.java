@@ -66,6 +66,15 @@ record KerberosIdentity(String principal, String keytab) {
    * @throws IOException if there is no valid ticket. The message is meant for users.
    */
   Ticket ticket() throws IOException {
+    return times(currentTicket());
+  }
+
+  /** Works like {@link #ticket}, but returns the principal to whom the ticket was issued. */
+  String ticketHolder() throws IOException {
+    return currentTicket().getClient().getName();
+  }
+
+  private KerberosTicket currentTicket() throws IOException {
     Subject subject = new Subject();
     try {
       new LoginContext("cairn", subject, null, configuration()).login();
@@ -75,7 +84,6 @@ record KerberosIdentity(String principal, String keytab) {
     return subject.getPrivateCredentials(KerberosTicket.class).stream()
         .filter(ticket -> ticket.getServer().getName().startsWith("krbtgt/"))
         .filter(KerberosTicket::isCurrent)
-        .map(KerberosIdentity::times)
         .findFirst()
         .orElseThrow(() -> new IOException(this + ": the ticket has expired; run kinit"));
   }

@@ -159,7 +159,7 @@ final class KerberosLogin {
     boolean first = !loggedIn;
     if (who.keytab().isEmpty()) {
       if (first) {
-        UserGroupInformation.loginUserFromSubject(null);
+        logInFromCache(who);
       } else {
         UserGroupInformation.getLoginUser().forceReloginFromTicketCache();
       }
@@ -169,5 +169,16 @@ final class KerberosLogin {
       UserGroupInformation.getLoginUser().forceReloginFromKeytab();
     }
     loggedIn = true;
+  }
+
+  private static void logInFromCache(KerberosIdentity who) throws IOException {
+    try {
+      UserGroupInformation.loginUserFromSubject(null);
+    } catch (IOException e) {
+      // Unless it is given a principal, Hadoop also wants a name for the process's user id.
+      LOG.debug("Hadoop's usual login has failed", e);
+      UserGroupInformation.setLoginUser(
+          UserGroupInformation.getUGIFromTicketCache(null, who.ticketHolder()));
+    }
   }
 }
