@@ -1,19 +1,27 @@
 package io.cairn.flink.contracts;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.flink.FlinkProgram;
+import io.cairn.flink.exact.Lines;
 import io.cairn.local.RestartingJob;
 import io.cairn.localcluster.Await;
+import io.cairn.trial.JobTrial;
+import io.cairn.trial.Proof;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.flink.api.common.functions.MapFunction;
 import org.apache.flink.api.common.typeinfo.Types;
 import org.apache.flink.streaming.api.functions.sink.v2.DiscardingSink;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -87,5 +95,52 @@ final class WithoutCheckpointsTest {
     FlinkProgram program = counting(WithoutCheckpointsTest::observe);
     assertEquals(0, repeatedBy(program, true));
     assertEquals(0, repeatedBy(program.with("cairn.flink-defaults", "true"), true));
+  }
+
+  /** The short input has ended when the checkpoints are taken, so its sink waits to commit. */
+  @Test
+  void aLoadIntoFilesCommitsOnlyWithItsLastCheckpoint(@TempDir Path output) throws Exception {
+    FlinkProgram program =
+        FlinkProgram.of(
+                (env, arguments) -> {
+                  var sink = Lines.<Long>sink(arguments).build();
+                  env.fromSequence(-2, -1).sinkTo(sink);
+                  env.fromSequence(1, RECORDS).filter(n -> observe(n) > 0).sinkTo(sink);
+                  env.execute();
+                })
+            .with("parallelism.default", "1");
+    Map<String, String> arguments = Map.of(Lines.OUTPUT, output.toUri().toString());
+    slow = true;
+    try (RestartingJob job = RestartingJob.of(program.job(), arguments).start()) {
+      checkpointAfterSomeRecords(job);
+      job.rescale(2);
+      checkpointAfterSomeRecords(job);
+      assertEquals(List.of(), Lines.committed(output));
+      slow = false;
+      job.awaitEnd();
+    }
+    List<String> lines = Lines.committed(output);
+    assertEquals(RECORDS + 2, lines.size());
+    assertEquals(RECORDS + 2, Set.copyOf(lines).size());
+  }
+
+  private static void checkpointAfterSomeRecords(RestartingJob job) throws Exception {
+    job.awaitRunning();
+    seen.set(0);
+    Await.until(Duration.ofMinutes(1), () -> seen.get() >= 5, () -> "the job reads nothing");
+    job.checkpoint();
+    job.checkpoint();
+  }
+
+  @Test
+  void aLoadIntoFilesIsExactUnderFailures() throws Exception {
+    FlinkProgram program =
+        FlinkProgram.of(
+            (env, arguments) -> {
+              Lines.write(env.setParallelism(2).fromSequence(1, RECORDS), arguments);
+              env.execute();
+            });
+    Proof proof = JobTrial.of(program.job()).runs(3).check();
+    assertFalse(proof.toString().contains("with 0 failures"), proof.toString());
   }
 }

@@ -91,7 +91,7 @@ public final class CairnExecutor implements PipelineExecutor {
     Consequences.of(submission.ignoredSettings(), all).forEach(cluster::warn);
     if (!collects) {
       plan.reasonAgainstCheckpoints()
-          .map(CairnExecutor::withoutCheckpoints)
+          .map(why -> withoutCheckpoints(plan, why))
           .ifPresent(cluster::warn);
     }
     try {
@@ -138,11 +138,13 @@ public final class CairnExecutor implements PipelineExecutor {
     return plugins;
   }
 
-  private static String withoutCheckpoints(String why) {
+  private static String withoutCheckpoints(Plan plan, String why) {
+    // With an interval, an overwrite would keep only the rows of its last checkpoint.
+    String wayOut =
+        plan.overwrites() ? "" : "; to avoid that, set execution.checkpointing.interval";
     return ("the job takes no checkpoints, as on Flink, because %s. A restart, a rescale, an"
-            + " upgrade or the drain of an agent makes it begin again; to avoid that, set"
-            + " execution.checkpointing.interval")
-        .formatted(why);
+            + " upgrade or the drain of an agent makes it begin again%s")
+        .formatted(why, wayOut);
   }
 
   /**

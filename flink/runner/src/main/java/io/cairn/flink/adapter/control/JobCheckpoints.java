@@ -60,7 +60,7 @@ final class JobCheckpoints {
   /**
    * Begins without a running checkpoint.
    *
-   * @param enabled whether the job takes checkpoints, or has started with state
+   * @param enabled whether the job takes all checkpoints, or has started with state
    */
   JobCheckpoints(Parts job, CheckpointIds ids, boolean enabled) {
     this.job = job;
@@ -112,12 +112,15 @@ final class JobCheckpoints {
   }
 
   /**
-   * A job without checkpoints keeps its state where that is exact, but ends as it does on Flink.
+   * A job without checkpoints keeps its state where that changes no result. It ends as it does on
+   * Flink, unless its operators wait for a last checkpoint.
    */
   private boolean holdsState(long checkpointId, BarrierKind kind) {
     return enabled
         || job.context().isSavepoint(checkpointId)
-        || (!job.plan().beginsAgain() && kind != BarrierKind.END_OF_INPUT);
+        || (kind == BarrierKind.END_OF_INPUT
+            ? job.plan().takesCheckpoints()
+            : !job.plan().beginsAgain());
   }
 
   private void decline(long checkpointId, HostedCoordinator failed) {

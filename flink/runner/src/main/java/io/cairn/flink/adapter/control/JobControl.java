@@ -127,7 +127,7 @@ final class JobControl {
             new JobCheckpoints.Parts(plan, context, coordinators, outbox, subtasks, secrets),
             new CheckpointIds(
                 Math.max(0, restoredId), restored.map(ControlState::checkpointOffset).orElse(0L)),
-            hasState || plan.takesCheckpoints());
+            hasState || plan.takesAllCheckpoints());
     var services =
         new HostedCoordinator.Services(
             context.task(), loader, mainThread, outbox, new CoordinatorStoreImpl(), metrics);

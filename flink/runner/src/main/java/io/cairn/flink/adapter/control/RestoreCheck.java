@@ -35,6 +35,10 @@ final class RestoreCheck {
     checkOrigin(stored, plan);
     StateClaims claims = new StateClaims(plan, stored.chains(), context.droppedStates());
     Optional<StoredJob> job = context.restoredJob();
+    // A job that stops may restart from its own savepoint, only to commit.
+    if (job.isPresent() || context.restoredCheckpoint() == 0) {
+      refuseOverwrite(plan);
+    }
     Map<OperatorID, byte[]> coordinators = new LinkedHashMap<>();
     for (Claim claim : claims.all()) {
       if (claim.stays()) {
@@ -108,6 +112,20 @@ final class RestoreCheck {
   private static void refuse(List<OperatorID> unclaimed, StateClaims claims) {
     if (!unclaimed.isEmpty()) {
       throw new JobDefinitionException(claims.refusal(unclaimed));
+    }
+  }
+
+  /**
+   * Refuses the state of another job or version if the job overwrites a table. The state lacks the
+   * rows that were committed before it, and the next commit would delete them.
+   */
+  static void refuseOverwrite(Plan plan) {
+    if (plan.overwrites()) {
+      throw new JobDefinitionException(
+          ("a job that overwrites a table cannot continue from state, because the table would keep"
+                  + " only the remaining rows; start it without state, or upgrade it with"
+                  + " --drop-state %s; %s")
+              .formatted(Plan.CONTROL_ID, plan.reasonAgainstCheckpoints().orElseThrow()));
     }
   }
 

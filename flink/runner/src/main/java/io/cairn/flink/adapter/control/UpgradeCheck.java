@@ -64,6 +64,7 @@ final class UpgradeCheck {
       if (SnapshotSlot.readSmall(control).filter(bytes -> bytes.length == 0).isPresent()) {
         return Optional.of("the job begins again, because the old version has stored no state");
       }
+      RestoreCheck.refuseOverwrite(plan);
       layout = StoredLayout.read(control);
     }
     return layout.isEmpty()

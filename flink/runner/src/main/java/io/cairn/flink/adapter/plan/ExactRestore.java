@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -43,10 +42,10 @@ import org.apache.flink.streaming.runtime.operators.sink.GlobalCommitterOperator
 import org.apache.flink.util.OutputTag;
 
 /**
- * Decides whether a job that has not enabled checkpoints can get Cairn's default ones. Its author
- * has never needed to keep its data in state, so a restore could lose or repeat data. The job gets
- * them only if all its code is known to support checkpoints, or has no field that could hold data.
- * In doubt it gets none, as on Flink.
+ * Decides whether a job that has not enabled checkpoints can be restored from one. Its author has
+ * never needed to keep its data in state, so a restore could lose or repeat data. A restore counts
+ * as exact only if all the job's code is known to support checkpoints, or has no field that could
+ * hold data. That is one of the conditions for {@link DefaultCheckpoints}.
  */
 @SuppressWarnings("deprecation") // a job may use what Flink has deprecated
 public final class ExactRestore {
@@ -86,26 +85,16 @@ public final class ExactRestore {
   }
 
   /** Returns why restoring a checkpoint may change the job's result, if it may. */
-  static Optional<String> doubt(StreamGraph graph) {
+  static Optional<String> doubt(StreamGraph graph, List<OperatorParts> operators) {
     if (collects(graph)) {
       return Optional.of("its client cannot follow a restart");
     }
-    return graph.getStreamNodes().stream()
-        .sorted(Comparator.comparing(StreamNode::getId))
-        .flatMap(
-            node ->
-                doubt(graph, node).stream()
-                    .map(why -> "operator '" + node.getOperatorName() + "' " + why))
+    return operators.stream()
+        .flatMap(one -> doubt(graph, one.node(), one.parts()).map(one::describe).stream())
         .findFirst();
   }
 
-  private static Optional<String> doubt(StreamGraph graph, StreamNode node) {
-    List<Object> parts;
-    try {
-      parts = partsOf(node.getOperatorFactory());
-    } catch (IOException e) {
-      return Optional.of("cannot be examined");
-    }
+  private static Optional<String> doubt(StreamGraph graph, StreamNode node, List<Object> parts) {
     if (parts.stream().anyMatch(GlobalCommitterOperator.class::isInstance)
         && !followsCommitter(graph, node)) {
       return Optional.of("was built to commit without waiting for checkpoints");

@@ -1,6 +1,7 @@
 package io.cairn.flink.adapter.plan;
 
 import io.cairn.api.JobDefinitionException;
+import io.cairn.flink.adapter.plan.DefaultCheckpoints.Kind;
 import io.cairn.flink.adapter.state.KeyedBackends;
 import java.time.Duration;
 import java.util.HashSet;
@@ -48,7 +49,7 @@ public final class FlinkSettings {
   private final Configuration given;
   private final boolean enablesCheckpoints;
   private final boolean takesCheckpoints;
-  private final Optional<String> doubt;
+  private final DefaultCheckpoints defaults;
   private final Map<String, Long> policy = new TreeMap<>();
 
   /** The keys that have an effect although they begin like ignored ones. */
@@ -57,9 +58,9 @@ public final class FlinkSettings {
   /**
    * Reads the settings.
    *
-   * @param inexact returns why restoring a checkpoint may change the job's result, if it may
+   * @param harmless returns the checkpoints that the job may get if it enables none
    */
-  FlinkSettings(Configuration given, Supplier<Optional<String>> inexact) {
+  FlinkSettings(Configuration given, Supplier<DefaultCheckpoints> harmless) {
     this.given = given;
     boolean hasFlinksDefaults =
         given.get(ConfigOptions.key(FLINK_DEFAULTS).booleanType().defaultValue(false));
@@ -67,9 +68,10 @@ public final class FlinkSettings {
       set("tolerableFailures", 0);
     }
     enablesCheckpoints = translateCheckpoints();
-    doubt = enablesCheckpoints ? Optional.empty() : inexact.get();
-    takesCheckpoints = enablesCheckpoints || (!hasFlinksDefaults && doubt.isEmpty());
-    if (!takesCheckpoints) {
+    defaults = enablesCheckpoints ? DefaultCheckpoints.ALL : harmless.get();
+    boolean allowed = defaults.kind() == Kind.ALL || defaults.kind() == Kind.LAST;
+    takesCheckpoints = enablesCheckpoints || (!hasFlinksDefaults && allowed);
+    if (!takesCheckpoints || defaults.kind() == Kind.LAST) {
       set("intervalMillis", 0);
     }
     translateRestarts(enablesCheckpoints);
@@ -224,17 +226,23 @@ public final class FlinkSettings {
     ignored().stream().filter(IgnoredKeys::isRemoved).forEach(seen::removeKey);
     if (!takesCheckpoints) {
       seen.removeConfig(CheckpointingOptions.CHECKPOINTING_INTERVAL);
-      if (doubt.isEmpty()) {
+      if (defaults.kind() == Kind.ALL) {
         seen.setString(Plan.RESTORES_EXACTLY, "true");
       }
     } else if (!enablesCheckpoints) {
       seen.set(CheckpointingOptions.CHECKPOINTING_INTERVAL, DEFAULT_INTERVAL);
+      if (defaults.kind() == Kind.LAST) {
+        seen.setString(Plan.ONLY_LAST_CHECKPOINT, "true");
+      }
+    }
+    if (defaults.kind() == Kind.NONE_FOR_OVERWRITE) {
+      seen.setString(Plan.OVERWRITES, "true");
     }
     if (given.get(StateBackendOptions.STATE_BACKEND).matches("(?i).*(rocksdb|forst).*")
         && !given.contains(KeyedBackends.OBJECTS)) {
       seen.set(KeyedBackends.OBJECTS, false);
     }
-    doubt.ifPresent(why -> seen.setString(Plan.NO_CHECKPOINTS, why));
+    defaults.objection().ifPresent(why -> seen.setString(Plan.NO_CHECKPOINTS, why));
     if (isUnaligned()) {
       seen.setString(Plan.UNALIGNED, "true");
     }

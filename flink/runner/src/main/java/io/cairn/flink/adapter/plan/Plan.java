@@ -57,6 +57,12 @@ public record Plan(
   /** The key in the job's settings that says that a job without checkpoints restores exactly. */
   static final String RESTORES_EXACTLY = "cairn-runner.restores-exactly";
 
+  /** The key in the job's settings that says that the job gets only its last checkpoint. */
+  static final String ONLY_LAST_CHECKPOINT = "cairn-runner.only-last-checkpoint";
+
+  /** The key in the job's settings that says that a job without checkpoints overwrites a table. */
+  static final String OVERWRITES = "cairn-runner.overwrites";
+
   /** The beginning of the keys in the job's settings that mark a sink without transactions. */
   static final String WRITES_AT_ONCE = "cairn-runner.writes-at-once.";
 
@@ -118,9 +124,22 @@ public record Plan(
     return jobConfiguration.contains(CheckpointingOptions.CHECKPOINTING_INTERVAL);
   }
 
-  /** Returns whether only savepoints hold the state of a job that has started without state. */
+  /** Returns whether each checkpoint holds the state, even if the job has started without any. */
+  public boolean takesAllCheckpoints() {
+    return takesCheckpoints() && !jobConfiguration.containsKey(ONLY_LAST_CHECKPOINT);
+  }
+
+  /**
+   * Returns whether a job that has started without state begins again if it restarts before the end
+   * of its input.
+   */
   public boolean beginsAgain() {
-    return !takesCheckpoints() && !jobConfiguration.containsKey(RESTORES_EXACTLY);
+    return !takesAllCheckpoints() && !jobConfiguration.containsKey(RESTORES_EXACTLY);
+  }
+
+  /** Returns whether the job has not enabled checkpoints, and overwrites a table at its end. */
+  public boolean overwrites() {
+    return jobConfiguration.containsKey(OVERWRITES);
   }
 
   /** Returns whether an operator is a sink whose output does not wait for a checkpoint. */

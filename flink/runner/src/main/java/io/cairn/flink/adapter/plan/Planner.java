@@ -76,7 +76,7 @@ public final class Planner {
     Optional.ofNullable(graph.getStateBackend())
         .ifPresent(
             backend -> given.set(StateBackendOptions.STATE_BACKEND, backend.getClass().getName()));
-    FlinkSettings settings = new FlinkSettings(given, () -> ExactRestore.doubt(graph));
+    FlinkSettings settings = new FlinkSettings(given, () -> DefaultCheckpoints.of(graph));
     UnsupportedJobs.check(graph, loader);
     GraphChanges.apply(graph, settings.takesCheckpoints());
     Configuration forOperators = settings.forOperators();

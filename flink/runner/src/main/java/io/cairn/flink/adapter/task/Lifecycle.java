@@ -17,9 +17,11 @@ import io.cairn.flink.adapter.plugin.FileSystems;
 import io.cairn.flink.adapter.secret.Secrets;
 import java.io.IOException;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.apache.flink.configuration.Configuration;
@@ -67,6 +69,9 @@ final class Lifecycle implements ControlClient.Listener {
    * The checkpoint of the newest cut, if it holds state. The control task may abort it any time.
    */
   private Optional<Announcement> cutting = Optional.empty();
+
+  /** The running checkpoints that hold no state. Their completion commits nothing. */
+  private final NavigableSet<Long> empty = new TreeSet<>();
 
   private long finalWatermarkMillis = Long.MIN_VALUE;
 
@@ -151,7 +156,7 @@ final class Lifecycle implements ControlClient.Listener {
 
   @Override
   public void open(byte[] share, OptionalLong restoredId, boolean hasState) throws Exception {
-    checkpointed = hasState || wiring.plan().takesCheckpoints();
+    checkpointed = hasState || wiring.plan().takesAllCheckpoints();
     TaskStateSnapshot snapshot = restore.complete(share, restoredId, hasState);
     Origin origin = originOf(snapshot);
     if (snapshot != null && origin != Origin.ALL_CLOSED) {
@@ -312,6 +317,9 @@ final class Lifecycle implements ControlClient.Listener {
     } else {
       task().exclusively(this::cut);
     }
+    if (cutting.isEmpty()) {
+      empty.add(checkpointId);
+    }
   }
 
   private void deliverMail(long checkpointId) throws Exception {
@@ -342,10 +350,15 @@ final class Lifecycle implements ControlClient.Listener {
   }
 
   void completed(long checkpointId) throws Exception {
-    on(new LifecycleEvent.Completed(checkpointId));
+    boolean commits = !empty.contains(checkpointId);
+    empty.headSet(checkpointId, true).clear();
+    if (commits) {
+      on(new LifecycleEvent.Completed(checkpointId));
+    }
   }
 
   void aborted(long checkpointId) throws Exception {
+    empty.remove(checkpointId);
     on(new LifecycleEvent.Aborted(checkpointId));
   }
 
