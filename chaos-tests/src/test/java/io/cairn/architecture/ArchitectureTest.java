@@ -128,6 +128,19 @@ class ArchitectureTest {
   }
 
   @Test
+  void theClustersOwnRequestsBypassJavasProxy() {
+    check(
+        noClasses()
+            .that()
+            .resideInAnyPackage("io.cairn.coordinator..", "io.cairn.agent..", "io.cairn.cli..")
+            .should()
+            .callMethod(java.net.http.HttpClient.class, "newBuilder")
+            .orShould()
+            .callMethod(java.net.http.HttpClient.class, "newHttpClient"),
+        "create the client with ClusterHttp");
+  }
+
+  @Test
   void onlyReplicationKnowsJraft() {
     check(
         noClasses()

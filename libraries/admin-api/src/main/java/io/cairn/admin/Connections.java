@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -12,6 +13,12 @@ import javax.net.ssl.SSLContext;
  * thread-safe.
  */
 final class Connections {
+  /**
+   * The system property that sends the requests through Java's outbound proxy. Cairn's servers obey
+   * it too. By default that proxy is bypassed, because it is meant for the internet.
+   */
+  private static final String USE_PROXY = "cairn.useJavaProxy";
+
   private final Optional<SSLContext> tls;
   private final Network network;
   private final ClientWork work = new ClientWork();
@@ -37,7 +44,18 @@ final class Connections {
     HttpClient.Builder builder =
         HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).executor(work);
     tls.ifPresent(builder::sslContext);
-    return builder;
+    return Boolean.getBoolean(USE_PROXY) ? builder : builder.proxy(HttpClient.Builder.NO_PROXY);
+  }
+
+  /** Returns the advice to append if nobody answered directly, although Java knows a proxy. */
+  static String proxyAdvice() {
+    boolean bypassed =
+        !Boolean.getBoolean(USE_PROXY)
+            && Stream.of("http.proxyHost", "https.proxyHost")
+                .anyMatch(key -> !System.getProperty(key, "").isEmpty());
+    return bypassed
+        ? "; if only Java's proxy reaches the cluster, add the Java option -D" + USE_PROXY + "=true"
+        : "";
   }
 
   /**

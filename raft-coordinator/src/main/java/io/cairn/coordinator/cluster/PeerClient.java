@@ -4,6 +4,7 @@ import io.cairn.admin.Answers;
 import io.cairn.coordinator.http.AdminAccess;
 import io.cairn.coordinator.http.Failures;
 import io.cairn.process.HostPort;
+import io.cairn.process.http.ClusterHttp;
 import io.cairn.process.http.HttpAddress;
 import io.cairn.process.tls.ClientTls;
 import io.cairn.process.tls.Peers;
@@ -136,8 +137,7 @@ public final class PeerClient {
   }
 
   private HttpClient.Builder builder() {
-    return HttpClient.newBuilder()
-        .version(HttpClient.Version.HTTP_1_1)
+    return ClusterHttp.newClient()
         .connectTimeout(tls.isPresent() ? SECURE_CONNECT_TIMEOUT : CONNECT_TIMEOUT)
         .executor(executor);
   }

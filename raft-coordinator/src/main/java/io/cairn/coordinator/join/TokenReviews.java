@@ -3,6 +3,7 @@ package io.cairn.coordinator.join;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.process.http.ClusterHttp;
 import io.cairn.process.tls.ClientTls;
 import io.cairn.process.tls.TlsFileException;
 import java.io.IOException;
@@ -96,8 +97,7 @@ final class TokenReviews {
     HttpClient known = client;
     if (known == null) {
       known =
-          HttpClient.newBuilder()
-              .version(HttpClient.Version.HTTP_1_1)
+          ClusterHttp.newClient()
               .connectTimeout(TIMEOUT)
               .sslContext(
                   ClientTls.context(settings.ownAccount().resolve("ca.crt"), Optional.empty()))

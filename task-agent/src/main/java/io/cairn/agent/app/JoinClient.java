@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.process.HostPort;
 import io.cairn.process.config.ConfigSection;
+import io.cairn.process.http.ClusterHttp;
 import io.cairn.process.tls.CertificateRenewal;
 import io.cairn.process.tls.ClientTls;
 import io.cairn.process.tls.TlsFileException;
@@ -74,8 +75,7 @@ record JoinClient(List<HostPort> coordinators, Path tokenFile) {
       if (client == null || !now.equals(trusted)) {
         try {
           client =
-              HttpClient.newBuilder()
-                  .version(HttpClient.Version.HTTP_1_1)
+              ClusterHttp.newClient()
                   .connectTimeout(CONNECT)
                   .sslContext(ClientTls.ofCoordinators(authorities))
                   .build();

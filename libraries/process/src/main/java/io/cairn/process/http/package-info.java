@@ -1,5 +1,6 @@
 /**
- * Converts network addresses into URIs that the JDK's HTTP client accepts.
+ * Creates the JDK's HTTP clients for the cluster's own requests, and converts network addresses
+ * into URIs that they accept.
  *
  * <p>This package must not know what the requests are about. Begin reading at {@link
  * io.cairn.process.http.HttpAddress}.

@@ -5,6 +5,7 @@ import io.cairn.coordinator.replication.GroupChangeException;
 import io.cairn.coordinator.replication.GroupChangeException.Reason;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -28,7 +29,7 @@ final class SessionProbe {
 
   private static void connect(ClusterMember member) {
     InetSocketAddress address = member.session().resolve();
-    try (Socket socket = new Socket()) {
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) { // Agents use no SOCKS proxy either.
       socket.connect(address, CONNECT_MILLIS);
     } catch (IOException e) {
       throw new CompletionException(
