@@ -70,7 +70,8 @@ public final class AdminClient {
   /**
    * Returns a plain HTTP client. The coordinators are tried in the given order.
    *
-   * @param coordinators their admin addresses, each as {@code host:port}
+   * @param coordinators their admin addresses, each as {@code host:port}. The address of a reverse
+   *     proxy may end with a path prefix, as in {@code ops.example:443/cairn}.
    * @throws IllegalArgumentException if there is no address, or an address is invalid
    */
   public static AdminClient of(List<String> coordinators) {
@@ -109,7 +110,8 @@ public final class AdminClient {
       String wrong = "'" + address + "' should be host:port, as in c1:7301";
       try {
         URI uri = new URI("http://" + address);
-        if (!address.equals(uri.getHost() + ":" + uri.getPort())) {
+        if (!address.equals(uri.getHost() + ":" + uri.getPort() + uri.getRawPath())
+            || address.endsWith("/")) {
           throw new IllegalArgumentException(wrong);
         }
       } catch (URISyntaxException e) {
@@ -159,10 +161,14 @@ public final class AdminClient {
 
   /**
    * Returns a copy that tries the coordinator at this address first. Callers pass the leader,
-   * because only the leader knows data that is not replicated, such as the progress of uploads.
+   * because only the leader knows data that is not replicated, such as the progress of uploads. A
+   * client whose addresses have a path prefix stays with them, because it is behind a proxy.
    */
   public AdminClient preferring(String first) {
     List<String> order = new ArrayList<>(calls.transport().coordinators());
+    if (order.stream().allMatch(address -> address.contains("/"))) {
+      return this;
+    }
     order.remove(first);
     order.add(0, first);
     return with(calls.transport().to(order));

@@ -8,6 +8,8 @@ public final class AdminException extends RuntimeException {
 
   static final String NO_LEADER = "no-leader";
   static final String NO_ANSWER = "no-answer";
+  static final String PROXY_UNAVAILABLE = "proxy-unavailable";
+  static final String PROXY_REFUSED = "proxy-refused";
 
   private final int status;
   private final String code;
@@ -50,7 +52,15 @@ public final class AdminException extends RuntimeException {
    * or if the leader is slow.
    */
   public boolean isRetryable() {
-    return code.equals(NO_LEADER) || code.equals(NO_ANSWER);
+    return isUnavailable() || code.equals(NO_ANSWER);
+  }
+
+  /**
+   * Returns whether a coordinator said that there is no leader, or a proxy said that no coordinator
+   * is ready.
+   */
+  public boolean isUnavailable() {
+    return code.equals(NO_LEADER) || code.equals(PROXY_UNAVAILABLE);
   }
 
   /** Returns whether the caller is not authenticated, or lacks the permission for this call. */
@@ -75,8 +85,11 @@ public final class AdminException extends RuntimeException {
     return code.equals("no-such-path");
   }
 
-  /** Returns whether a coordinator refused the request. A retry would get the same response. */
+  /**
+   * Returns whether a coordinator or a proxy refused the request. A retry would get the same
+   * response.
+   */
   public boolean isRefusal() {
-    return status >= 400 && status < 500;
+    return (status >= 400 && status < 500) || code.equals(PROXY_REFUSED);
   }
 }

@@ -17,7 +17,8 @@ public interface Network {
    * Returns the URI of a request. The result is a future, so that a host name can be resolved
    * first.
    *
-   * @param address the coordinator, as {@code host:port}
+   * @param address the coordinator, as {@code host:port}, or as {@code host:port/prefix} behind a
+   *     proxy
    * @param path the path and query, beginning with {@code /}
    */
   default CompletableFuture<URI> uri(boolean tls, String address, String path) {

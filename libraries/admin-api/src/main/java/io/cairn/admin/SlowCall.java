@@ -1,14 +1,17 @@
 package io.cairn.admin;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse.ResponseInfo;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -31,6 +34,10 @@ import java.util.function.Supplier;
  * may be waiting for its blob store. So from then on, this class regularly sends a probe to check
  * that the coordinator is alive. Only one thread may use an instance.
  *
+ * <p>A large body is announced with {@code Expect: 100-continue}, so that a coordinator or a proxy
+ * can refuse it before it is sent. Java 17's client discards the text of such a refusal, and then
+ * waits for that text for ever. This class therefore takes only the status from it.
+ *
  * @param request creates the request for a given coordinator, without the body
  * @param living creates a probe, which is a request that a live coordinator answers at once
  * @param clocks starts a clock that measures how long this process has waited for a coordinator
@@ -42,6 +49,11 @@ record SlowCall(
     Function<String, CompletableFuture<HttpRequest>> living,
     Patience patience,
     Supplier<WaitClock> clocks) {
+  /** A coordinator reads a body of up to this size before it refuses the request. */
+  private static final long SMALL_BYTES = 1 << 20;
+
+  private static final String PROBLEM_TYPE = "application/problem+json";
+  private static final int EXPECTATION_FAILED = 417;
 
   /**
    * The timeouts of a slow call.
@@ -73,21 +85,20 @@ record SlowCall(
    */
   StaggeredCall.Answer send(List<String> coordinators, BodyPublisher bytes)
       throws InterruptedException {
-    List<String> failures = new ArrayList<>();
+    FailedAttempts failures = new FailedAttempts();
     StaggeredCall.Answer busy = null;
     for (String address : coordinators) {
       StaggeredCall.Answer answer = send(address, bytes);
-      if (answer.failure() == null && answer.status() != 503 && answer.status() != 429) {
+      if (answer.status() == 429) {
+        busy = answer;
+      } else if (!failures.addIfFailed(answer)) {
         return answer;
       }
-      busy = answer.status() == 429 ? answer : busy;
-      String why = answer.failure() == null ? StaggeredCall.UNAVAILABLE : answer.failure();
-      failures.add(address + ": " + why);
     }
     if (busy != null) {
       return busy;
     }
-    throw StaggeredCall.unreachable(failures, "no coordinator handled the request");
+    throw failures.toException("no coordinator handled the request");
   }
 
   private StaggeredCall.Answer send(String address, BodyPublisher bytes)
@@ -96,7 +107,7 @@ record SlowCall(
     long connectNanos = http.connectTimeout().orElse(Duration.ZERO).toNanos();
     while (true) {
       try {
-        return attempt(address, new Moving(bytes), clock);
+        return attempt(address, bytes, bytes.contentLength() > SMALL_BYTES, clock);
       } catch (ExecutionException e) {
         Throwable cause = e.getCause() == null ? e : e.getCause();
         // After a connect timeout, nothing has been sent, so a retry is safe. Retry only if this
@@ -110,24 +121,57 @@ record SlowCall(
     }
   }
 
-  private StaggeredCall.Answer attempt(String address, Moving body, WaitClock clock)
+  /** Sends the request once. If {@code asksFirst}, the body waits for the receiver's consent. */
+  private StaggeredCall.Answer attempt(
+      String address, BodyPublisher bytes, boolean asksFirst, WaitClock clock)
       throws InterruptedException, ExecutionException {
-    CompletableFuture<HttpResponse<String>> answer =
-        request
-            .apply(address)
-            .thenCompose(to -> http.sendAsync(withBody(to, body), BodyHandlers.ofString()));
+    Moving body = new Moving(bytes);
+    CompletableFuture<ResponseInfo> early = new CompletableFuture<>();
+    BodyHandler<String> handler =
+        head -> {
+          if (asksFirst && !body.begun) {
+            early.complete(head);
+          }
+          return BodyHandlers.ofString().apply(head);
+        };
+    CompletableFuture<CompletableFuture<HttpResponse<String>>> exchange =
+        request.apply(address).thenApply(to -> http.sendAsync(with(to, body, asksFirst), handler));
+    CompletableFuture<HttpResponse<String>> answer = exchange.thenCompose(begun -> begun);
+    try {
+      boolean answered =
+          await(address, CompletableFuture.anyOf(early, answer), body, asksFirst, clock);
+      if (!early.isDone() && answered) {
+        HttpResponse<String> response = answer.get();
+        return new StaggeredCall.Answer(address, response.statusCode(), response.body(), null);
+      }
+    } finally {
+      var unused = exchange.thenAccept(open -> open.cancel(true));
+    }
+    if (early.isDone() && early.get().statusCode() != EXPECTATION_FAILED) {
+      return refusal(address, early.get());
+    }
+    // Some proxies refuse the question, and others never answer it (RFC 9110, section 10.1.1).
+    return asksFirst && !body.begun
+        ? attempt(address, bytes, false, clock)
+        : failed(address, "no progress for " + patience.silence().toSeconds() + " s");
+  }
+
+  /** Returns false if the call makes no progress, or if the consent to its body does not come. */
+  private boolean await(
+      String address, CompletableFuture<?> answer, Moving body, boolean asksFirst, WaitClock clock)
+      throws InterruptedException, ExecutionException {
     long lookedNanos = clock.waitedNanos();
     while (true) {
       try {
-        HttpResponse<String> response = answer.get(WaitClock.TICK.toNanos(), TimeUnit.NANOSECONDS);
-        return new StaggeredCall.Answer(address, response.statusCode(), response.body(), null);
+        answer.get(WaitClock.TICK.toNanos(), TimeUnit.NANOSECONDS);
+        return true;
       } catch (TimeoutException stillOnItsWay) {
         if (clock.waitedNanos() - lookedNanos < patience.look().toNanos()) {
           continue;
         }
         lookedNanos = clock.waitedNanos();
-        if (body.isLate(patience)) {
-          return failed(address, "no progress for " + patience.silence().toSeconds() + " s");
+        if (body.isLate(patience) || (asksFirst && !body.begun)) {
+          return false;
         }
         if (body.sent) {
           askWhetherItLives(address, body);
@@ -136,14 +180,51 @@ record SlowCall(
     }
   }
 
-  private static HttpRequest withBody(HttpRequest request, BodyPublisher body) {
+  /**
+   * Returns the answer to a request that was refused before its body was sent. A coordinator
+   * refuses the same request with an empty body for the same reason, unless that is the size, and
+   * then its text can be read.
+   */
+  private StaggeredCall.Answer refusal(String address, ResponseInfo head)
+      throws InterruptedException, ExecutionException {
+    int status = head.statusCode();
+    if (!head.headers().firstValue("Content-Type").orElse("").startsWith(PROBLEM_TYPE)) {
+      return new StaggeredCall.Answer(address, status, "", null);
+    }
+    if (status == 413) {
+      return problem(
+          address, status, "too-large", "the upload is larger than a coordinator accepts");
+    }
+    HttpResponse<String> again =
+        request
+            .apply(address)
+            .thenApply(to -> copy(to).timeout(patience.silence()).POST(BodyPublishers.noBody()))
+            .thenCompose(empty -> http.sendAsync(empty.build(), BodyHandlers.ofString()))
+            .get();
+    return again.statusCode() == status
+        ? new StaggeredCall.Answer(address, status, again.body(), null)
+        : problem(
+            address,
+            status,
+            "",
+            "the upload was refused with HTTP status " + status + "; try again");
+  }
+
+  private static StaggeredCall.Answer problem(
+      String address, int status, String code, String detail) {
+    String body =
+        JsonNodeFactory.instance.objectNode().put("code", code).put("detail", detail).toString();
+    return new StaggeredCall.Answer(address, status, body, null);
+  }
+
+  private static HttpRequest with(HttpRequest request, BodyPublisher body, boolean asksFirst) {
     return body.contentLength() == 0
         ? request
-        : HttpRequest.newBuilder(request, (name, value) -> true)
-            // This lets the coordinator refuse the request before a large file is sent.
-            .expectContinue(true)
-            .POST(body)
-            .build();
+        : copy(request).expectContinue(asksFirst).POST(body).build();
+  }
+
+  private static HttpRequest.Builder copy(HttpRequest request) {
+    return HttpRequest.newBuilder(request, (name, value) -> true);
   }
 
   private void askWhetherItLives(String address, Moving body) {
@@ -151,7 +232,13 @@ record SlowCall(
         living
             .apply(address)
             .thenCompose(question -> http.sendAsync(question, BodyHandlers.discarding()))
-            .thenRun(body::moved);
+            .thenAccept(
+                answer -> {
+                  // A proxy answers even if its coordinator is dead.
+                  if (!ProxyAnswers.isUnavailable(answer.statusCode())) {
+                    body.moved();
+                  }
+                });
   }
 
   private static StaggeredCall.Answer failed(String address, String why) {
@@ -166,6 +253,7 @@ record SlowCall(
     private final BodyPublisher bytes;
     private volatile long movedNanos = System.nanoTime();
     private volatile long sentNanos = movedNanos;
+    private volatile boolean begun;
     private volatile boolean sent;
 
     private Moving(BodyPublisher bytes) {
@@ -190,6 +278,7 @@ record SlowCall(
 
     @Override
     public void subscribe(Flow.Subscriber<? super ByteBuffer> client) {
+      begun = true;
       bytes.subscribe(
           new Flow.Subscriber<>() {
             @Override

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends one request to the coordinators, one after another. The request goes to the next
  * coordinator whenever the previous one fails or is slow, and a slow coordinator may still respond
- * later. The first response other than "503 Unavailable" is the result.
+ * later. {@link FailedAttempts} decides which response is the result.
  *
  * <p>When coordinators are overloaded, they wait longer for each other before they assume a
  * failure. This class asks a slow coordinator how much longer it waits, and extends the call's
@@ -60,8 +60,6 @@ final class StaggeredCall {
    * receives plain HTTP.
    */
   private static final String NO_BYTES = "header parser received no bytes";
-
-  static final String UNAVAILABLE = "no leader";
 
   private static final String SILENT = "no answer";
 
@@ -106,7 +104,7 @@ final class StaggeredCall {
       Function<String, CompletableFuture<HttpRequest>> request,
       HttpResponse.BodyHandler<String> handler)
       throws InterruptedException {
-    List<String> failures = new ArrayList<>();
+    FailedAttempts failures = new FailedAttempts();
     List<String> underWay = new ArrayList<>();
     String slow = null;
     while (true) {
@@ -119,14 +117,13 @@ final class StaggeredCall {
       Answer answer = awaitAnswer();
       if (answer != null) {
         underWay.remove(answer.from());
-        if (answer.failure() == null && answer.status() != 503) {
+        if (!failures.addIfFailed(answer)) {
           return answer;
         }
-        failures.add(answer.from() + ": " + reason(answer));
       }
       boolean late = isLate();
       if (late || (left.isEmpty() && underWay.isEmpty())) {
-        underWay.forEach(silent -> failures.add(silent + ": " + SILENT));
+        underWay.forEach(silent -> failures.add(silent, SILENT));
         throw unreachable(failures, late);
       }
     }
@@ -193,32 +190,12 @@ final class StaggeredCall {
                             : new Answer(address, response.statusCode(), response.body(), null)));
   }
 
-  private AdminException unreachable(List<String> failures, boolean late) {
+  private AdminException unreachable(FailedAttempts failures, boolean late) {
     long seconds = (limits.bound().toMillis() + 999) / 1_000;
-    AdminException why = unreachable(failures, "no coordinator answered within " + seconds + " s");
+    AdminException why = failures.toException("no coordinator answered within " + seconds + " s");
     return late && !why.isRetryable()
         ? new AdminException(why.getMessage() + limits.advice(), 0, AdminException.NO_ANSWER)
         : why;
-  }
-
-  /**
-   * Returns the exception for a call that failed at all coordinators. If a coordinator reported
-   * that there is no leader, the message says so. If not, the message begins with the text in the
-   * parameter {@code otherwise}.
-   */
-  static AdminException unreachable(List<String> failures, String otherwise) {
-    String why = failures.isEmpty() ? "" : ": " + String.join("; ", failures);
-    if (failures.stream().anyMatch(failure -> failure.endsWith(UNAVAILABLE))) {
-      return new AdminException(
-          "the cluster has no leader, or no majority of its coordinators is up" + why,
-          503,
-          AdminException.NO_LEADER);
-    }
-    return new AdminException(otherwise + why);
-  }
-
-  private static String reason(Answer answer) {
-    return answer.failure() != null ? answer.failure() : UNAVAILABLE;
   }
 
   /** Describes for the user why a request failed. */

@@ -11,7 +11,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -96,7 +95,7 @@ record Transport(
    * Passes on the server-sent events of the first coordinator that answers, while they are wanted.
    */
   void listen(String path, Predicate<JsonNode> wantsMore) throws InterruptedException {
-    List<String> failures = new ArrayList<>();
+    FailedAttempts failures = new FailedAttempts();
     for (String address : coordinators) {
       try {
         HttpResponse<Stream<String>> response =
@@ -106,9 +105,12 @@ record Transport(
         try (Stream<String> lines = response.body()) {
           if (response.statusCode() != 200) {
             String body = lines.collect(Collectors.joining());
-            requireSuccess(
-                new StaggeredCall.Answer(address, response.statusCode(), body, null),
-                Answers.parse(body));
+            StaggeredCall.Answer answer =
+                new StaggeredCall.Answer(address, response.statusCode(), body, null);
+            if (failures.addIfFailed(answer)) {
+              continue;
+            }
+            requireSuccess(answer, Answers.parse(body));
           }
           if (!lines
               .filter(line -> line.startsWith(EVENT_DATA))
@@ -117,13 +119,13 @@ record Transport(
             return;
           }
         }
-        failures.add(address + ": the stream has ended");
+        failures.add(address, "the stream has ended");
       } catch (ExecutionException | UncheckedIOException e) {
         Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-        failures.add(address + ": " + StaggeredCall.words(http.network().reason(address, cause)));
+        failures.add(address, StaggeredCall.words(http.network().reason(address, cause)));
       }
     }
-    throw StaggeredCall.unreachable(failures, "no coordinator sends events");
+    throw failures.toException("no coordinator sends events");
   }
 
   /** Names the user in a header, because early releases refuse that field in some bodies. */
@@ -188,17 +190,20 @@ record Transport(
 
   private static JsonNode read(StaggeredCall.Answer answer) {
     JsonNode json = Answers.parse(answer.body());
+    requireSuccess(answer, json);
     if (json.isMissingNode()) {
       throw new AdminException(
           "the answer of "
               + answer.from()
-              + " is not JSON; is that a coordinator's admin address?");
+              + " is not JSON; is that a coordinator's admin address, or a proxy's sign-on page?");
     }
-    requireSuccess(answer, json);
     return json;
   }
 
   private static void requireSuccess(StaggeredCall.Answer answer, JsonNode body) {
+    if (ProxyAnswers.isForeign(answer)) {
+      throw ProxyAnswers.refusal(answer);
+    }
     if (answer.status() >= 300) {
       Problem problem = Answers.read(body, Problem.class);
       String detail =

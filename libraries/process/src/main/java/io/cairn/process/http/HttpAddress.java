@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.regex.Pattern;
 
 /**
  * Builds a {@link URI} for the JDK's HTTP client from a {@code host:port} and a path. This class is
@@ -25,7 +26,15 @@ import java.util.concurrent.Executor;
  * requires the zone to be numeric.
  */
 public final class HttpAddress {
+  /** These characters need no escaping in a path. No segment begins with a dot. */
+  private static final Pattern PREFIX = Pattern.compile("(/[A-Za-z0-9_~:-][A-Za-z0-9_~:.-]*)+");
+
   private HttpAddress() {}
+
+  /** Returns whether the text is a path prefix, such as {@code /cairn}, without a final slash. */
+  public static boolean isPathPrefix(String text) {
+    return PREFIX.matcher(text).matches();
+  }
 
   /**
    * Returns the URI as a future, which is already complete if no DNS lookup is needed. The future
