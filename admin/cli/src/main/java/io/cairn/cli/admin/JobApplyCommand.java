@@ -175,6 +175,8 @@ final class JobApplyCommand implements Callable<Integer> {
       if (agents > 0) {
         new ClusterWait(agents, expectedAgents, JobList.formatLevel(wanted))
             .run(admin.client(), timeout(options), this::progress);
+      } else {
+        admin.awaitLeader(spec);
       }
       if (list != null && !failures.isEmpty()) {
         warn("no job is stopped, because a file that cannot be read may describe it");

@@ -88,10 +88,10 @@ public final class JobLaunch {
         : "; continues from checkpoint " + origin.checkpointId() + " of job-" + origin.jobId();
   }
 
-  private static Accepted.Job send(AdminClient client, JobSubmission submission)
+  private Accepted.Job send(AdminClient client, JobSubmission submission)
       throws InterruptedException {
     try {
-      return submission.submit(client);
+      return submission.submit(client, () -> admin.awaitLeader(spec));
     } catch (JobDefinitionException | IOException e) {
       throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     }

@@ -89,6 +89,7 @@ final class JobRestoreCommand implements Callable<Integer> {
     // A local path is sent as a file URI. All coordinators and agents must see the same files at
     // that path.
     URI from = TypedPlace.uri(directory);
+    admin.awaitLeader(spec);
     Accepted.Job answer = admin.ask(client -> client.restoreInPool(from, job, name, older, pool));
     AdminOptions.warn(spec, answer.warnings());
     String id = "job-" + answer.jobId();

@@ -11,6 +11,7 @@ import io.cairn.cli.terminal.Look;
 import io.cairn.process.ExitCode;
 import io.cairn.process.VisibleText;
 import io.cairn.process.config.HomeDirectory;
+import java.io.PrintWriter;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -71,6 +72,26 @@ public final class AdminOptions {
   public <T> T askJob(String typed, Call<JobClient, T> call) throws InterruptedException {
     String job = job(typed);
     return ask(client -> call.with(client.job(job)));
+  }
+
+  /**
+   * Waits for a leader before a submission, and says so on standard error.
+   *
+   * @throws CliException if no coordinator responds, or no leader is elected within a minute
+   */
+  public void awaitLeader(CommandSpec spec) throws InterruptedException {
+    PrintWriter err = spec.commandLine().getErr();
+    try {
+      LeaderWait.run(
+          client(),
+          LeaderWait.PATIENCE,
+          line -> {
+            err.println(line);
+            err.flush();
+          });
+    } catch (AdminException e) {
+      throw failed(e);
+    }
   }
 
   /** Returns whether an option, a variable or the configuration file says where the cluster is. */

@@ -217,6 +217,7 @@ public final class ClusterBridge extends JobOperations {
     if (options.name().isPresent() || options.continues()) {
       return name;
     }
+    options.admin().awaitLeader(spec);
     Set<String> taken = new HashSet<>();
     options.admin().ask(AdminClient::jobs).stream()
         .filter(job -> !job.hasEnded() && !submitted.contains(job.id()))
@@ -238,6 +239,7 @@ public final class ClusterBridge extends JobOperations {
         savepoint.isEmpty()
             ? "name:" + options.name().orElse(name)
             : savepoint.replaceFirst("^jobs/([0-9]+)/", "job-$1/").replaceFirst("/.*", "");
+    options.admin().awaitLeader(spec);
     try {
       JobInfo old = client.job(job).info();
       return FlinkSource.chainsOf(old, client.job(old.id()).definition().keyGroups());

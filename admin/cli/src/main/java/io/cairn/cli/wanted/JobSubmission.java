@@ -143,12 +143,27 @@ public record JobSubmission(
    * @throws AdminException if the cluster refuses the job or does not respond
    */
   public Accepted.Job submit(AdminClient client) throws IOException, InterruptedException {
+    return submit(client, () -> {});
+  }
+
+  /** A wait for the cluster. */
+  public interface Wait {
+    void run() throws InterruptedException;
+  }
+
+  /**
+   * Works like {@link #submit(AdminClient)}, but waits before the first request. Mistakes in the
+   * job are reported before that wait.
+   */
+  public Accepted.Job submit(AdminClient client, Wait forCluster)
+      throws IOException, InterruptedException {
     if (!Files.isRegularFile(jar)) {
       throw new NoSuchFileException(jar + ": there is no such jar");
     }
     LibraryJars needed = LibraryJars.read(libraries);
     GraphInfo graph = graph();
     requireReferences(jar, arguments);
+    forCluster.run();
     if (!libraries.isEmpty()) {
       needed.uploadMissing(client);
     }

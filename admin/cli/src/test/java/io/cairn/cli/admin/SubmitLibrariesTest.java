@@ -150,7 +150,7 @@ class SubmitLibrariesTest {
     try (RecordedApi api = new RecordedApi()) {
       assertEquals(ExitCode.FAILED, submit(api, "lib"));
       assertTrue(err.toString().contains("libraries needs format level 10"), err::toString);
-      assertEquals(1, api.asked().size());
+      assertEquals(1, api.asked().stream().filter(call -> call.startsWith("POST")).count());
     }
   }
 
