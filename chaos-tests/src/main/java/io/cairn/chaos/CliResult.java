@@ -41,9 +41,15 @@ public record CliResult(String command, int exit, String out, String err) {
 
   /** Runs a command against the coordinators at these admin addresses. */
   public static CliResult at(List<HostPort> coordinators, List<String> arguments) {
+    return at(
+        coordinators.stream().map(String::valueOf).collect(Collectors.joining(",")), arguments);
+  }
+
+  /** Runs a command with this value of {@code --coordinators}. */
+  static CliResult at(String coordinators, List<String> arguments) {
     List<String> all = new ArrayList<>(arguments);
     all.add("--coordinators");
-    all.add(coordinators.stream().map(String::valueOf).collect(Collectors.joining(",")));
+    all.add(coordinators);
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     CommandLine line = CairnMain.commandLine();

@@ -117,6 +117,7 @@ final class Browser implements AutoCloseable {
     LoggingPreferences logs = new LoggingPreferences();
     logs.enable(LogType.BROWSER, Level.ALL);
     options.setCapability("goog:loggingPrefs", logs);
+    options.setAcceptInsecureCerts(true); // Each cluster of a test has an authority of its own.
     options.setPageLoadTimeout(BOUND);
     options.setScriptTimeout(BOUND);
     ChromeDriverService service =

@@ -44,6 +44,7 @@ import io.cairn.coordinator.http.AuditQueue;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.HttpMeters;
 import io.cairn.coordinator.http.Limits;
+import io.cairn.coordinator.http.PathPrefix;
 import io.cairn.coordinator.join.AgentCertificates;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.files.OrphanSweep;
@@ -145,12 +146,17 @@ public final class AdminServer implements AutoCloseable {
    * @param address the address to bind; port 0 means any free port
    * @param tls if present, the server and its requests to other coordinators use only HTTPS
    * @param joins if present, agents can get their certificates here
+   * @param pathPrefix the prefix below which all paths are served too; empty for none
    */
   public record Entrance(
-      HostPort address, Optional<Tls> tls, AdminAccess access, Optional<AgentCertificates> joins) {
+      HostPort address,
+      Optional<Tls> tls,
+      AdminAccess access,
+      Optional<AgentCertificates> joins,
+      String pathPrefix) {
     /** Creates the settings of a server that issues no certificates. */
     public Entrance(HostPort address, Optional<Tls> tls, AdminAccess access) {
-      this(address, tls, access, Optional.empty());
+      this(address, tls, access, Optional.empty(), "");
     }
   }
 
@@ -196,7 +202,8 @@ public final class AdminServer implements AutoCloseable {
     this.audit = startAudit(observation);
     JarReceiver jars = new JarReceiver(stores.own(), fit, jarThreads, System::nanoTime);
     AccessControl access = new AccessControl(entrance.access());
-    server.setHandler(new AdminHandler(routes, jars, events, pages(observation), access, work));
+    AdminHandler handler = new AdminHandler(routes, jars, events, pages(observation), access, work);
+    server.setHandler(PathPrefix.around(entrance.pathPrefix(), handler));
   }
 
   /**

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * <p>An <em>edition</em> is a checksum over all the files. The index page puts the edition at the
  * start of each path with which it refers to another file. A browser can therefore cache the files
  * forever, and still loads the new ones after an upgrade.
+ *
+ * <p>The pages use only relative addresses, so they work below any prefix of a reverse proxy.
  */
 final class Dashboard {
   private static final String ROOT = "/io/cairn/dashboard";
@@ -54,7 +57,7 @@ final class Dashboard {
    * Matches a path in the index page as that page is stored in the jar, before the edition has been
    * filled in. {@link #ASKED} matches the path that a browser requests, which includes the edition.
    */
-  private static final Pattern NAMED = Pattern.compile("/edition(/[^\"]+)");
+  private static final Pattern NAMED = Pattern.compile("\\./edition(/[^\"]+)");
 
   private static final Pattern ASKED = Pattern.compile("(/edition-[0-9a-f]{8})(/.+)");
 
@@ -75,7 +78,8 @@ final class Dashboard {
       throw ProblemException.of(
           404,
           "no-such-path",
-          "no such path; the dashboard is at /, and the API is below /api/v1/");
+          "no such path; the dashboard is at /, and the API is below /api/v1/; if a proxy adds a"
+              + " prefix, let it remove that, or name it in the coordinators' setting pathPrefix");
     }
     AdminHandler.requireRead(request.getMethod());
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, file.type());
@@ -113,7 +117,7 @@ final class Dashboard {
       byte[] bytes = path.equals(FIRST) ? withEdition(in.readAllBytes()) : in.readAllBytes();
       CRC32C crc = new CRC32C();
       crc.update(bytes);
-      String tag = "\"%08x-%d\"".formatted(crc.getValue(), bytes.length);
+      String tag = String.format(Locale.ROOT, "\"%08x-%d\"", crc.getValue(), bytes.length);
       Served file = new Served(ByteBuffer.wrap(bytes).asReadOnlyBuffer(), type, tag);
       files.put(path, file);
       return file;
@@ -132,6 +136,6 @@ final class Dashboard {
       }
     }
     edition = "/edition-%08x".formatted(all.getValue());
-    return named.replaceAll(edition + "$1").getBytes(UTF_8);
+    return named.replaceAll("." + edition + "$1").getBytes(UTF_8);
   }
 }

@@ -258,7 +258,8 @@ final class Coordinator implements AutoCloseable {
                     config.bind().admin(),
                     components.tls(),
                     AdminAccess.of(config.security()),
-                    config.authority().flatMap(OwnAuthority::forAgents)),
+                    config.authority().flatMap(OwnAuthority::forAgents),
+                    config.pathPrefix()),
                 cluster,
                 new AdminServer.Stores(
                     components.blobs(),

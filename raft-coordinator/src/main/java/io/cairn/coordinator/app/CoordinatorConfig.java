@@ -1,5 +1,6 @@
 package io.cairn.coordinator.app;
 
+import io.cairn.coordinator.http.PathPrefix;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.EntryKey;
 import io.cairn.coordinator.replication.Membership;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
  *
  * @param dataDir the data directory, which no other process may use
  * @param bind where this process listens
+ * @param pathPrefix the prefix below which the admin port serves its paths too; empty for none
  * @param replication the addresses and timings of the Raft group. The directory for the Raft data
  *     is inside {@code dataDir}
  * @param agentLease the normal time for which an agent must be silent before it is declared lost
@@ -55,6 +57,7 @@ import java.util.stream.Stream;
 public record CoordinatorConfig(
     Path dataDir,
     Bind bind,
+    String pathPrefix,
     ReplicationSettings replication,
     URI blobStore,
     Map<String, String> hadoop,
@@ -134,6 +137,7 @@ public record CoordinatorConfig(
         new CoordinatorConfig(
             dataDir,
             bind(bind, self),
+            pathPrefix(top),
             replication(top, membership(top, id, members), dataDir.resolve("raft")),
             blobStore(top),
             hadoop(top, dataDir),
@@ -152,6 +156,15 @@ public record CoordinatorConfig(
             new Faults(top, self, bind));
     top.rejectUnknownKeys();
     return config;
+  }
+
+  private static String pathPrefix(ConfigSection top) {
+    String key = "pathPrefix";
+    try {
+      return top.has(key) ? PathPrefix.parse(top.text(key)) : "";
+    } catch (IllegalArgumentException e) {
+      throw top.invalid(key, String.valueOf(e.getMessage()));
+    }
   }
 
   private static Set<EntryKey> refuseEntries(ConfigSection top) {

@@ -6,6 +6,7 @@ import io.cairn.process.security.Role;
 import io.cairn.protocol.channel.Complaints;
 import java.security.cert.X509Certificate;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import javax.security.auth.x500.X500Principal;
 import org.eclipse.jetty.http.HttpHeader;
@@ -21,6 +22,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class AccessControl {
   private static final String JSON = "application/json";
+
+  /** A refusal quotes this much of a header, which is enough for any host name with its port. */
+  private static final int MAX_QUOTED = 300;
+
   private static final Logger LOG = LoggerFactory.getLogger(AccessControl.class);
 
   private final AdminAccess access;
@@ -93,15 +98,46 @@ public final class AccessControl {
    * Refuses requests from web pages of another origin. Such a page could otherwise send commands
    * through the browser of an authorized user. Programs send no Origin header, and are let through.
    *
+   * <p>Over HTTPS and on loopback, a browser says in {@code Sec-Fetch-Site} whether the page has
+   * the origin to which it sent the request. That holds behind any proxy, and no page can set the
+   * header. Otherwise the origin must match {@code Host}. {@code X-Forwarded-Host} does not count,
+   * because a page can set it.
+   *
    * @throws ProblemException with status 403 if the request comes from another origin
    */
   public static void requireSameOrigin(Request request) {
     String origin = request.getHeaders().get(HttpHeader.ORIGIN);
-    String host = request.getHeaders().get(HttpHeader.HOST);
-    if (origin != null && !origin.replaceFirst("^[a-z]+://", "").equalsIgnoreCase(host)) {
-      throw ProblemException.of(
-          403, "cross-origin", "a page of " + origin + " may not send commands to this server");
+    String site = request.getHeaders().get("Sec-Fetch-Site");
+    if ("cross-site".equals(site) || "same-site".equals(site) || "null".equals(origin)) {
+      throw crossOrigin(origin == null ? "another origin" : origin, "");
     }
+    String host = Objects.requireNonNullElse(request.getHeaders().get(HttpHeader.HOST), "");
+    if (origin != null && !"same-origin".equals(site) && !isOriginOf(origin, host)) {
+      throw crossOrigin(
+          origin,
+          ", which was addressed as "
+              + shortened(host)
+              + "; if that page is the dashboard behind a proxy, let the proxy pass the header"
+              + " Host on unchanged (nginx: proxy_set_header Host $http_host)");
+    }
+  }
+
+  /** A browser leaves the scheme's usual port out of an origin, but a proxy may add it to Host. */
+  private static boolean isOriginOf(String origin, String host) {
+    String bare = origin.replaceFirst("^[a-z]+://", "");
+    String usualPort = origin.startsWith("https:") ? ":443" : ":80";
+    return host.equalsIgnoreCase(bare) || host.equalsIgnoreCase(bare + usualPort);
+  }
+
+  private static ProblemException crossOrigin(String origin, String advice) {
+    return ProblemException.of(
+        403,
+        "cross-origin",
+        "a page of " + shortened(origin) + " may not send commands to this server" + advice);
+  }
+
+  private static String shortened(String header) {
+    return header.length() <= MAX_QUOTED ? header : header.substring(0, MAX_QUOTED) + "...";
   }
 
   /**

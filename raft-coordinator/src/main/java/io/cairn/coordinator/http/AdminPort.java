@@ -47,6 +47,7 @@ public final class AdminPort {
   public static ServerConnector connector(Server server, HostPort address, Optional<Tls> tls) {
     HttpConfiguration http = new HttpConfiguration();
     http.setSendServerVersion(false);
+    http.setRequestHeaderSize(Limits.MAX_HEADER_BYTES);
     ServerConnector connector =
         tls.isPresent()
             ? secure(server, http, tls.get())

@@ -8,6 +8,13 @@ public final class Limits {
   /** The largest JSON body. The description of a job with 10,000 tasks is far smaller. */
   public static final int MAX_JSON_BYTES = 1 << 20;
 
+  /**
+   * The largest size of a request's path and headers together. Cairn uses no cookies, but a proxy
+   * passes on those of its single sign-on. This is room for a dozen cookies of the largest size,
+   * which is 4 KiB.
+   */
+  public static final int MAX_HEADER_BYTES = 64 << 10;
+
   /** The largest jar of a job, including its dependencies. */
   public static final long MAX_JAR_BYTES = 256L << 20;
 

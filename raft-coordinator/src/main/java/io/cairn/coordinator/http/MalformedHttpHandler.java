@@ -16,6 +16,11 @@ import org.slf4j.LoggerFactory;
  */
 final class MalformedHttpHandler extends ErrorHandler {
   private static final Logger LOG = LoggerFactory.getLogger(MalformedHttpHandler.class);
+  private static final String HEADERS_TOO_LARGE =
+      "the request's headers have more than "
+          + (Limits.MAX_HEADER_BYTES >> 10)
+          + " KiB; Cairn needs no cookies, so a proxy may drop them"
+          + " (nginx: proxy_set_header Cookie \"\")";
 
   private final Complaints complaints = new Complaints(System::nanoTime);
 
@@ -31,7 +36,8 @@ final class MalformedHttpHandler extends ErrorHandler {
         request.getConnectionMetaData().getRemoteSocketAddress(),
         "the peer sent an invalid HTTP request: " + why);
     int status = statusOf(response.getStatus());
-    Reply.of(Problems.of(status, code(status), String.valueOf(why))).write(response, callback);
+    String detail = status == 431 ? HEADERS_TOO_LARGE : String.valueOf(why);
+    Reply.of(Problems.of(status, code(status), detail)).write(response, callback);
     return true;
   }
 

@@ -97,6 +97,10 @@ public final class AdminFixture implements AutoCloseable {
 
   /** With this root of the blob store, which is only shown to clients. */
   AdminFixture(AdminAccess access, String store) throws IOException {
+    this(access, store, "");
+  }
+
+  AdminFixture(AdminAccess access, String store, String pathPrefix) throws IOException {
     HostPort any = new HostPort("127.0.0.1", 0);
     ClusterMember self = new ClusterMember("c1", port(1), port(2), port(3));
     Membership membership = new Membership("c1", List.of(self));
@@ -105,7 +109,7 @@ public final class AdminFixture implements AutoCloseable {
             replica, new SilentGroup(replica), new CurrentMembership(membership, replica::state));
     server =
         new AdminServer(
-            new AdminServer.Entrance(any, Optional.empty(), access),
+            new AdminServer.Entrance(any, Optional.empty(), access, Optional.empty(), pathPrefix),
             cluster.withBlobStore(URI.create(store)),
             new AdminServer.Stores(blobs, root -> blobs),
             orphans,

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(180)
 @Tag("slow")
 class DashboardTest {
-  private static final Pattern NAMED = Pattern.compile("(?:href|src)=\"(/[^\"]+)");
+  private static final Pattern NAMED = Pattern.compile("(?:href|src)=\"\\.(/[^\"]+)");
 
   private final InMemoryReplicatedState replica = new InMemoryReplicatedState();
   private final InMemoryBlobStore blobs = new InMemoryBlobStore();

@@ -23,6 +23,7 @@ import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.http.GraphInfos;
 import io.cairn.coordinator.http.Json;
+import io.cairn.coordinator.http.Limits;
 import io.cairn.coordinator.inspection.ClientQuestions;
 import io.cairn.coordinator.inspection.TapEntry;
 import io.cairn.coordinator.leader.JobCheck;
@@ -365,7 +366,7 @@ class OpenApiTest {
     refusals.put("400 invalid-field", admin.get("jobs?consistency=maybe"));
     refusals.put(
         "431 headers-too-large",
-        admin.send("GET", "/api/v1/jobs", "", "X-Long", "x".repeat(20_000)));
+        admin.send("GET", "/api/v1/jobs", "", "X-Long", "x".repeat(Limits.MAX_HEADER_BYTES)));
     for (Map.Entry<String, AdminFixture.Answer> refusal : refusals.entrySet()) {
       AdminFixture.Answer answer = refusal.getValue();
       assertEquals(refusal.getKey(), answer.status() + " " + answer.json().path("code").asText());

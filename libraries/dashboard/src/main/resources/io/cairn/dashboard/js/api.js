@@ -1,4 +1,4 @@
-// Calls the HTTP API of the coordinator that served this page.
+// Calls the HTTP API of the coordinator that served this page. All addresses are relative, because a proxy may add a prefix.
 import { visible } from './format.js';
 import { authorization, identify } from './session.js';
 
@@ -54,11 +54,37 @@ const parse = (text) => (PLAIN.test(text) ? JSON.parse(text) : JSON.parse(text, 
 const parseExactly = (text) => JSON.parse(text, (key, value, { source } = {}) => (
   typeof value === 'number' && source !== undefined && source !== String(value) ? JSON.rawJSON(source) : value));
 
+const SIGN_IN = 'a proxy in front of the coordinators wants you to sign in; reload the page';
+const UNAVAILABLE = 'the proxy reaches no coordinator that is ready';
+const PROXY_ERRORS = {
+  401: SIGN_IN,
+  403: SIGN_IN,
+  413: 'the request is too large for the proxy; raise its limit (nginx: client_max_body_size)',
+  502: UNAVAILABLE,
+  503: UNAVAILABLE,
+  504: 'the proxy gave up waiting for the coordinator; if that one is up, raise the timeout (nginx: proxy_read_timeout)',
+};
+
+/**
+ * Returns the error for a response that is no success. A coordinator's error has a code. Any other gets the status 0, so that a
+ * proxy's 401 or 503 is not taken for a wrong token or a lost quorum.
+ */
+const refusal = (status, text) => {
+  try {
+    const { code, detail, title } = parse(text);
+    if (typeof code === 'string') return new ApiError(status, code, detail ?? title ?? 'refused');
+  } catch (failure) {
+    // A proxy's page is not JSON.
+  }
+  return new ApiError(0, 'proxy', `${PROXY_ERRORS[status] ?? 'a proxy answers in place of the coordinator'} (status ${status})`);
+};
+
 const send = async (method, path, body, given = [], millis = REQUEST_MILLIS, parser = parse) => {
   let response;
   try {
-    response = await fetch(`/api/v1/${path}`, {
+    response = await fetch(`api/v1/${path}`, {
       method,
+      redirect: 'manual', // Only a proxy redirects, usually to a sign-on page that this request could not read.
       headers: { ...authorization(), ...(body === undefined ? {} : { 'Content-Type': 'application/json' }) },
       body: body === undefined ? undefined : JSON.stringify(body),
       signal: AbortSignal.any([AbortSignal.timeout(millis), ...given]),
@@ -66,17 +92,16 @@ const send = async (method, path, body, given = [], millis = REQUEST_MILLIS, par
   } catch (failure) {
     throw new ApiError(0, 'unreachable', 'this coordinator does not answer; open the page of another one');
   }
+  if (response.type === 'opaqueredirect') throw new ApiError(0, 'proxy', SIGN_IN);
   const text = await response.text();
+  if (!response.ok) throw refusal(response.status, text);
   const last = method === 'GET' ? answers.get(path) : undefined;
   if (last?.text === text) return last.answer;
   let answer = {};
   try {
-    answer = text === '' ? {} : (response.ok ? parser : parse)(text);
+    answer = text === '' ? {} : parser(text);
   } catch (failure) {
     throw new ApiError(response.status, 'not-json', `an answer that is not JSON (status ${response.status})`);
-  }
-  if (!response.ok) {
-    throw new ApiError(response.status, answer.code ?? '', answer.detail ?? answer.title ?? 'refused');
   }
   if (method === 'GET') answers.set(path, { text, answer });
   return answer;
@@ -141,19 +166,17 @@ export const command = async (method, path, body = {}, millis = REQUEST_MILLIS) 
 export const storeJar = (file, progress) =>
   new Promise((resolve, reject) => {
     const request = new XMLHttpRequest();
-    request.open('POST', '/api/v1/jars');
+    request.open('POST', 'api/v1/jars');
     Object.entries({ ...authorization(), 'Content-Type': 'application/octet-stream' }).forEach(([name, value]) => request.setRequestHeader(name, value));
     request.upload.onprogress = ({ loaded, total }) => progress(loaded / total);
-    request.onerror = () => reject(new ApiError(0, 'unreachable', 'this coordinator does not take the jar'));
+    request.onerror = () => reject(new ApiError(0, 'unreachable', 'the upload of the jar broke off; a proxy may limit its size (nginx: client_max_body_size)'));
     request.onload = () => {
-      let answer = {};
       try {
-        answer = parse(request.responseText);
+        if (request.status === 200) resolve(parse(request.responseText).sha256);
+        else reject(refusal(request.status, request.responseText));
       } catch (failure) {
-        // The HTTP status is reported below.
+        reject(new ApiError(0, 'proxy', SIGN_IN)); // The request was redirected to a page.
       }
-      if (request.status === 200) resolve(answer.sha256);
-      else reject(new ApiError(request.status, answer.code ?? '', answer.detail ?? `the jar is refused with status ${request.status}`));
     };
     request.send(file);
   });
@@ -188,7 +211,7 @@ export const events = (onEvent, onOpen) => {
   const ended = new AbortController();
   const listen = async () => {
     try {
-      const response = await fetch('/api/v1/events', { headers: authorization(), signal: ended.signal });
+      const response = await fetch('api/v1/events', { headers: authorization(), signal: ended.signal });
       if (response.ok) {
         onOpen(true);
         for await (const data of messages(response.body)) onEvent(parse(data));

@@ -3,7 +3,7 @@ import { html, render } from '../vendor/lit-html.js';
 import { events, whoAmI } from './api.js';
 import { Live } from './live.js';
 import { form } from './login.js';
-import { forget, isLoggedIn, known } from './session.js';
+import { forget, isLoggedIn, known, PREFIX } from './session.js';
 import { leaderChip } from './picture.js';
 import * as story from './story.js';
 import * as overview from './pages/overview.js';
@@ -85,14 +85,17 @@ const who = () => (known().authenticated
   ? html`<span class="who">${known().name} <span class="badge">${known().role}${known().pools ? ` in ${known().pools.join(', ')}` : ''}</span></span>${isLoggedIn() ? html`<button @click=${logOut}>Log out</button>` : ''}`
   : '');
 
-/** The last known state of the cluster. It provides links to the other coordinators if this one is lost. */
+/**
+ * The last known state of the cluster. It provides links to the other coordinators if this one is lost. Below a prefix
+ * there are no such links, because the coordinators' own addresses are behind the proxy.
+ */
 let cluster = null;
 
 const others = () => (cluster?.members ?? []).filter(({ id }) => id !== cluster.id).map(({ id, admin }) => html` <a href="${location.protocol}//${admin}/${location.hash}">${id}</a>`);
 
 const banner = () => {
   const failure = shown.missing || waits || live.failure;
-  if (failure) return html`<div class="banner" role="alert">${failure}${cluster && !shown.missing ? html`. The same page at${others()}` : ''}</div>`;
+  if (failure) return html`<div class="banner" role="alert">${failure}${cluster && !shown.missing && !PREFIX ? html`. The same page at${others()}` : ''}</div>`;
   if (live.stale) return html`<div class="banner" role="alert">No quorum: this is what one coordinator knows by itself, and may be old. ${live.stale}</div>`;
   if (!streaming) return html`<div class="banner warn" role="status">The stream of events is interrupted; the page asks every few seconds instead.</div>`;
   return '';
@@ -116,7 +119,7 @@ const draw = () => {
   render(
     html`
       <header class="top">
-        <a class="brand" href="#/"><img src="/icon.svg" alt="">Cairn</a>
+        <a class="brand" href="#/"><img src="icon.svg" alt="">Cairn</a>
         <nav class="pages" aria-label="Pages">${login ? '' : NAV.map(link)}</nav>
         <span class="spacer"></span>
         ${login || !cluster ? '' : leaderChip(cluster)}

@@ -1,6 +1,11 @@
 // Holds the current user's token and role. The token is kept in sessionStorage, so the browser never sends it by itself, and
 // it is deleted when the tab is closed.
-const KEY = 'cairn-token';
+
+/** The path below which a proxy serves this page, or an empty text. */
+export const PREFIX = location.pathname.replace(/\/[^/]*$/, '');
+
+/** Several clusters may share one origin, and none may get the token of another. */
+const KEY = `cairn-token${PREFIX}`;
 const ROLES = ['viewer', 'operator', 'admin'];
 const EVERYBODY = { authenticated: false, name: '', role: 'admin' };
 

@@ -75,6 +75,8 @@ public final class EventStream implements AutoCloseable {
     response.setStatus(200);
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, "text/event-stream");
     response.getHeaders().put(HttpHeader.CACHE_CONTROL, "no-store");
+    // Without this header, nginx holds the events back until its buffer is full.
+    response.getHeaders().put("X-Accel-Buffering", "no");
     subscribers.add(new Subscriber(response, callback, mayListen));
     synchronized (this) {
       notifyAll();

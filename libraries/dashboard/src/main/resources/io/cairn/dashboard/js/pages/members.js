@@ -3,7 +3,7 @@ import { html } from '../../vendor/lit-html.js';
 import * as commands from '../commands.js';
 import * as events from '../events.js';
 import { picture } from '../picture.js';
-import { offered } from '../session.js';
+import { offered, PREFIX } from '../session.js';
 import { badge, table } from '../parts.js';
 import { count, duration, moment } from '../format.js';
 
@@ -52,7 +52,7 @@ export const view = ({ members, led, happened }) => html`
       ['applied', (m) => (m.appliedIndex === null ? '' : count(m.appliedIndex)), 'number'],
       ['lag', (m) => (m.lag === null ? '' : count(m.lag)), 'number'],
       ['state hash', (m) => html`<span class="mono">${m.stateHash ?? ''}</span>`, 'wide-only'],
-      ['admin', (m) => html`<a class="mono" href="${location.protocol}//${m.admin}/">${m.admin}</a>`],
+      ['admin', (m) => (PREFIX ? html`<span class="mono">${m.admin}</span>` : html`<a class="mono" href="${location.protocol}//${m.admin}/">${m.admin}</a>`)],
       ['raft', (m) => html`<span class="mono">${m.raft}</span>`, 'wide-only'],
       ['session', (m) => html`<span class="mono">${m.session}</span>`, 'wide-only'],
       ['', (m) => m.detail ?? '', 'reason'],
