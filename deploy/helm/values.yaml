@@ -152,12 +152,15 @@ tokens:
   # More lines for the token file, as "cairn token create" writes them. They hold only hashes.
   extra: []
 
-# An Ingress for the dashboard and the API. Its backend speaks only HTTPS, which most controllers
-# must be told by an annotation.
+# An Ingress for the dashboard and the API. The chart annotates it for ingress-nginx. Tell any other
+# controller that the backend speaks only HTTPS, and that a request may have 256 MiB.
 ingress:
   enabled: false
   host: ""
+  # The path on that host, such as /cairn. The controller need not remove it.
+  path: /
   className: ""
+  # These are added to the chart's annotations, or replace them.
   annotations: {}
   # The Secret with the certificate for the host. The default is the controller's certificate.
   tlsSecret: ""

@@ -10,6 +10,11 @@ tls: {certificate: /identity/tls.crt, key: /identity/tls.key, authorities: /trus
 log: {format: json}
 {{- end -}}
 
+{{/* The path of the Ingress without its final slash. The coordinators serve it themselves. */}}
+{{- define "cairn.pathPrefix" -}}
+{{- if (.Values.ingress).enabled }}{{ .Values.ingress.path | default "" | trimSuffix "/" }}{{ end -}}
+{{- end -}}
+
 {{- define "cairn.coordinatorDefaults" -}}
 {{- $prefix := include "cairn.prefix" . -}}
 {{- $name := printf "%scoordinator" $prefix -}}
@@ -22,6 +27,9 @@ members:
   - {id: {{ $name }}-{{ . }}, raft: "{{ $host }}:7101", session: "{{ $host }}:7201", admin: "{{ $host }}:7301"}
 {{- end }}
 bind: {raft: "0.0.0.0:7101", session: "0.0.0.0:7201", admin: "0.0.0.0:7301"}
+{{- with include "cairn.pathPrefix" . }}
+pathPrefix: {{ quote . }}
+{{- end }}
 security: {tokens: /tokens/tokens}
 certificates:
   authorityCertificate: /authority/tls.crt

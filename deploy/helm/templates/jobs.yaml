@@ -6,12 +6,27 @@ runs even for an empty list, because the last job may just have been taken off.
 {{- $labels := include "cairn.labels" (list . "command") }}
 {{- $files := dict }}
 {{- $images := list }}
-{{- $pools := list "default" }}
-{{- range include "cairn.pools" . | fromYamlArray }}{{ $pools = append $pools (.pool | default (.config).pool) }}{{ end }}
+{{- /* For each pool, this has the value that leaves it without agents, or an empty text if it has some. */}}
+{{- $pools := dict }}
+{{- range include "cairn.pools" . | fromYamlArray }}
+{{- $pool := .pool | default (.config).pool | default "default" }}
+{{- $live := lookup "apps/v1" "StatefulSet" $.Release.Namespace .name }}
+{{- $scaled := and (eq (dig "metadata" "annotations" "cairn/replicas" "" $live) "0") (int (dig "spec" "replicas" 0 $live)) }}
+{{- if or .autoscaled (int .replicas) $scaled }}
+{{- $_ := set $pools $pool "" }}
+{{- else if not (hasKey $pools $pool) }}
+{{- $_ := set $pools $pool (empty .pool | ternary "agent.replicas" (printf "pools.%s.replicas" .pool)) }}
+{{- end }}
+{{- end }}
 {{- range $name, $job := .Values.jobs }}
 {{- if $job }}
-{{- if not (has ($job.pool | default "default") $pools) }}
-{{- fail (printf "the job %s names the pool %s, which has no agents; add it under pools" $name $job.pool) }}
+{{- $pool := $job.pool | default "default" }}
+{{- if and (eq $pool "default") (not (hasKey $pools $pool)) }}
+{{- fail (printf "the job %s is in the default pool, which has no agents because of agent.config.pool; name another pool in jobs.%s.pool" $name $name) }}
+{{- else if not (hasKey $pools $pool) }}
+{{- fail (printf "the job %s names the pool %s, which has no agents; add it under pools" $name $pool) }}
+{{- else if get $pools $pool }}
+{{- fail (printf "the job %s is in the pool %s, which has no agents; raise %s, or name another pool in jobs.%s.pool" $name $pool (get $pools $pool) $name) }}
 {{- end }}
 {{- $file := merge (dict "name" $name) (omit (deepCopy $job) "image") }}
 {{- if $job.jar }}{{ $_ := set $file "jar" (tpl $job.jar $) }}{{ end }}

@@ -194,6 +194,9 @@ class HelmChartTest {
         "cairn | pools: {payments-and-billing: {}} | a shorter name",
         "cairn | pools: {pay: {javaOpts: -Xmx1g}} | javaOpts",
         "cairn | jobs: {revenue: {pool: pay}} | add it under pools",
+        "cairn | agent: {replicas: 0} | raise agent.replicas",
+        "cairn | {pools: {a: {replicas: 0}}, jobs: {revenue: {pool: a}}} | raise pools.a.replicas",
+        "cairn | agent: {config: {pool: other}} | because of agent.config.pool",
         "cairn | enabled: false | condition of a dependency"
       })
   void whatCannotWorkIsRefused(String release, String values, String advice) {
@@ -366,6 +369,45 @@ class HelmChartTest {
         .at("/properties/agent/properties")
         .fieldNames()
         .forEachRemaining(key -> assertTrue(pool.has(key), key));
+  }
+
+  @Test
+  void aPoolWithoutReplicasIsFineIfItIsAutoscaledOrHasNoJob() throws Exception {
+    String values =
+        """
+        agent: {replicas: 0}
+        pools: {pay: {replicas: 0, autoscaled: true}}
+        jobs: {revenue: {pool: pay}}
+        """;
+    assertEquals("pay", file(render(values), "cairn-jobs").path("pool").asText());
+  }
+
+  @Test
+  void theIngressFollowsTheRecipeForNginx() throws Exception {
+    String nginx = "nginx.ingress.kubernetes.io/";
+    Map<String, JsonNode> objects =
+        render(
+            """
+            ingress:
+              enabled: true
+              host: ops.example
+              path: /cairn/
+              annotations: {nginx.ingress.kubernetes.io/proxy-connect-timeout: "9"}
+            """);
+
+    JsonNode ingress = objects.get("Ingress cairn-admin");
+    JsonNode annotations = ingress.at("/metadata/annotations");
+    String recipe = Files.readString(MANUAL.resolveSibling("security.md"));
+    String size = annotations.path(nginx + "proxy-body-size").asText();
+    String seconds = annotations.path(nginx + "proxy-read-timeout").asText();
+    assertTrue(recipe.contains("client_max_body_size " + size + ";"), size);
+    assertTrue(recipe.contains("proxy_read_timeout " + seconds + "s;"), seconds);
+    assertEquals("HTTPS", annotations.path(nginx + "backend-protocol").asText());
+    assertEquals("9", annotations.path(nginx + "proxy-connect-timeout").asText());
+    assertEquals("/cairn", ingress.findValue("path").asText());
+    String config =
+        objects.get("ConfigMap cairn-coordinator").at("/data/coordinator.yaml").asText();
+    assertEquals("/cairn", yaml(config).path("pathPrefix").asText());
   }
 
   /** Returns the only file in a ConfigMap. */
