@@ -31,7 +31,7 @@ final class DemoRun {
   /** The limit for a step that takes a few seconds. {@link StepTimeout} stretches it under load. */
   private static final Duration STEP_BOUND = Duration.ofSeconds(90);
 
-  /** The last step gets one more second for this many flights. The job is ten times as fast. */
+  /** The last step gets one more second for this many flights. The job reads far more in one. */
   private static final long FLIGHTS_PER_SECOND = 5_000;
 
   private final DemoSignals signals;

@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
@@ -46,10 +47,9 @@ public final class GuardedSnapshotStorage extends LocalSnapshotStorage {
                   + " earlier line of the log has the cause"));
       return false;
     }
-    try {
-      // jraft finds no snapshot in a directory that it cannot list.
-      Files.newDirectoryStream(files.snapshots()).close();
-      check(getLastSnapshotIndex());
+    // jraft finds no snapshot in a directory that it cannot list, so this listing must work.
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(files.snapshots())) {
+      check(entries.iterator().hasNext() ? getLastSnapshotIndex() : 0);
       return true;
     } catch (DamageException e) {
       refusals.add(Refusal.damage(e));
