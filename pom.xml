@@ -1008,7 +1008,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>-Xmx${cairn.test.heap} ${cairn.test.compiler} -XX:+ExitOnOutOfMemoryError -Dcom.google.protobuf.use_unsafe_pre22_gencode=true -Dsofa.middleware.log.disable=true ${cairn.test.pool} ${cairn.test.args}</argLine>
+            <!-- Java would warn that the fuzzer's classes cannot be shared. -->
+            <argLine>-Xmx${cairn.test.heap} ${cairn.test.compiler} -XX:-PrintWarnings -XX:+ExitOnOutOfMemoryError -Dcom.google.protobuf.use_unsafe_pre22_gencode=true -Dsofa.middleware.log.disable=true ${cairn.test.pool} ${cairn.test.args}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>${cairn.test.quiet}</redirectTestOutputToFile>
             <excludedGroups>${cairn.excluded.tags}</excludedGroups>

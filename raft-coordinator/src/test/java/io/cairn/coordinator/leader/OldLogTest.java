@@ -53,9 +53,11 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A leader's loop starts on a copy of a log, while the store has all that happened afterwards. */
+@Tag("slow")
 class OldLogTest {
 
   private static final JobId JOB = new JobId(1);
@@ -153,9 +155,9 @@ class OldLogTest {
             replica,
             remote,
             StoreThreads.start(),
-            new AgentLiveness(() -> 0),
+            new AgentLiveness(System::nanoTime),
             new LeaderSettings(600_000),
-            () -> 0);
+            System::nanoTime);
     loop.start((what, cause) -> fail(what, cause));
     term = log.takeLeadership();
   }
