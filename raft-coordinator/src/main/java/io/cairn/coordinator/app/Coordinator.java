@@ -29,7 +29,6 @@ import io.cairn.coordinator.session.SessionSettings;
 import io.cairn.process.Daemons;
 import io.cairn.process.FaultHandler;
 import io.cairn.process.StartPace;
-import io.cairn.process.config.ConfigException;
 import io.cairn.process.health.EssentialThreads;
 import io.cairn.process.logging.LogFile;
 import io.cairn.process.logging.QueuedLog;
@@ -76,9 +75,9 @@ final class Coordinator implements AutoCloseable {
    *
    * @param removed receives a message for the operator when this coordinator has been removed from
    *     the cluster
-   * @throws ConfigException when the session or admin address is in use, or the blob store cannot
-   *     be used
-   * @throws ReplicaStartException if the Raft address or the data on the disk cannot be used
+   * @throws io.cairn.process.config.ConfigException when an address is in use, or the directory or
+   *     the blob store cannot be used
+   * @throws ReplicaStartException if the data on the disk cannot be used
    * @throws IOException when the event history cannot be opened
    */
   static Coordinator start(CoordinatorConfig config, FaultHandler faults, Consumer<String> removed)
@@ -294,11 +293,11 @@ final class Coordinator implements AutoCloseable {
    * Locks the data directory. This must happen before the event history is opened. Otherwise two
    * processes could write to the same history file.
    */
-  private static DirectoryLock lock(CoordinatorConfig config) throws ReplicaStartException {
+  private static DirectoryLock lock(CoordinatorConfig config) {
     try {
       return DirectoryLock.take(config.dataDir());
     } catch (ReplicaStartException e) {
-      throw located(e, config.faults().top("dataDir", String.valueOf(e.getMessage())));
+      throw config.faults().top("dataDir", String.valueOf(e.getMessage()));
     }
   }
 
@@ -324,19 +323,18 @@ final class Coordinator implements AutoCloseable {
     }
   }
 
-  /** Adds the file, line and key to the message if the configuration may be at fault. */
+  /**
+   * Returns the exception unchanged, unless the configuration is at fault. In that case, throws a
+   * configuration error that names the file, line and key.
+   */
   private static ReplicaStartException translated(
       CoordinatorConfig config, ReplicaStartException e) {
     String what = String.valueOf(e.getMessage());
     return switch (e.reason()) {
-      case DIRECTORY_IN_USE -> located(e, config.faults().top("dataDir", what));
-      case ADDRESS_IN_USE -> located(e, config.faults().address("raft", what));
+      case DIRECTORY_IN_USE -> throw config.faults().top("dataDir", what);
+      case ADDRESS_IN_USE -> throw config.faults().address("raft", what);
       case OTHER, DAMAGED, NEWER_RELEASE -> e;
     };
-  }
-
-  private static ReplicaStartException located(ReplicaStartException e, ConfigException place) {
-    return new ReplicaStartException(e.reason(), String.valueOf(place.getMessage()), e);
   }
 
   private static void startSessions(

@@ -44,9 +44,9 @@ public final class CoordinatorMain {
       LastLine.print("the coordinator cannot start: " + e.getMessage());
       return switch (e.reason()) {
         case DAMAGED -> ExitCode.DATA_DAMAGED;
-        case NEWER_RELEASE -> ExitCode.USAGE;
-        // These causes may pass, so the code is one after which supervisors start it again.
-        case OTHER, DIRECTORY_IN_USE, ADDRESS_IN_USE -> ExitCode.FAILED;
+        case NEWER_RELEASE, DIRECTORY_IN_USE, ADDRESS_IN_USE -> ExitCode.USAGE;
+        // The cause may pass, so the code is one after which supervisors start it again.
+        case OTHER -> ExitCode.FAILED;
       };
     } catch (IOException e) {
       LastLine.print("the coordinator cannot start: " + e.getMessage());

@@ -17,8 +17,6 @@ import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.replication.Await;
 import io.cairn.coordinator.replication.DirectoryLock;
-import io.cairn.coordinator.replication.ReplicaStartException;
-import io.cairn.coordinator.replication.ReplicaStartException.Reason;
 import io.cairn.coordinator.replication.node.JraftReplicatedState;
 import io.cairn.coordinator.replication.node.TestCluster;
 import io.cairn.process.config.ConfigException;
@@ -123,23 +121,21 @@ class CoordinatorTest {
     return HistoryReader.read(root.resolve(id).resolve("history.jsonl"));
   }
 
-  /** A wrong configuration would be thrown as such, and supervisors would not start it again. */
   @Test
-  void aRaftAddressOrDirectoryInUseIsAFailedStartThatNamesItsKey() throws Exception {
+  void aRaftAddressOrDirectoryInUseIsAConfigurationErrorThatNamesItsKey() throws Exception {
     Path config = config("c1", 1, "");
     try (ServerSocket taken = new ServerSocket(ports.get(0), 1, InetAddress.getLoopbackAddress())) {
-      assertFailsToStart(config, Reason.ADDRESS_IN_USE, taken.getLocalPort() + " cannot be bound");
+      assertFailsToStart(config, taken.getLocalPort() + " cannot be bound");
     }
     DirectoryLock lock = DirectoryLock.take(root.resolve("c1"));
     try (lock) {
-      assertFailsToStart(config, Reason.DIRECTORY_IN_USE, "dataDir");
+      assertFailsToStart(config, "dataDir");
     }
   }
 
-  private void assertFailsToStart(Path config, Reason reason, String cause) {
-    ReplicaStartException refused = assertThrows(ReplicaStartException.class, () -> start(config));
+  private void assertFailsToStart(Path config, String cause) {
+    ConfigException refused = assertThrows(ConfigException.class, () -> start(config));
     String line = String.valueOf(refused.getMessage());
-    assertEquals(reason, refused.reason(), line);
     assertTrue(line.startsWith(config + ":") && line.contains(cause), line);
   }
 
