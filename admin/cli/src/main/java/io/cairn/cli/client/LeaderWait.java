@@ -2,6 +2,8 @@ package io.cairn.cli.client;
 
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.ClusterInfo;
+import io.cairn.protocol.FormatLevel;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -13,6 +15,12 @@ import java.util.function.Consumer;
 final class LeaderWait {
   /** Flink's client repeats a request for about this long. */
   static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  /** After an election, the format level is awaited this long. It usually rises within a second. */
+  private static final Duration GRACE = Duration.ofSeconds(30);
+
+  /** A cluster that already had a leader may be held at its first level on purpose. */
+  private static final Duration SHORT_GRACE = Duration.ofSeconds(5);
 
   private static final long POLL_MILLIS = 250;
 
@@ -31,7 +39,7 @@ final class LeaderWait {
     requireAnswer(client);
     for (boolean first = true; ; first = false) {
       try {
-        var unused = client.cluster();
+        awaitFormatLevel(client, client.cluster(), first ? SHORT_GRACE : GRACE);
         return;
       } catch (AdminException e) {
         if (e.isRefusal()) {
@@ -51,6 +59,22 @@ final class LeaderWait {
         }
       }
       Thread.sleep(POLL_MILLIS);
+    }
+  }
+
+  /**
+   * A new cluster begins at the first format level, at which it refuses most jobs. Its leader
+   * raises the level when it has heard from all coordinators.
+   */
+  private static void awaitFormatLevel(AdminClient client, ClusterInfo first, Duration grace)
+      throws InterruptedException {
+    long deadline = System.nanoTime() + grace.toNanos();
+    ClusterInfo cluster = first;
+    while (cluster.formatLevel() == FormatLevel.FIRST
+        && cluster.newestFormatLevel() > FormatLevel.FIRST
+        && System.nanoTime() - deadline < 0) {
+      Thread.sleep(POLL_MILLIS);
+      cluster = client.cluster();
     }
   }
 

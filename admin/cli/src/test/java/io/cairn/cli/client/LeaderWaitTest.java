@@ -29,6 +29,7 @@ class LeaderWaitTest {
   private static final String NO_LEADER = "{\"code\": \"no-leader\"}";
 
   private final AtomicInteger failuresLeft = new AtomicInteger();
+  private final AtomicInteger lowLevelsLeft = new AtomicInteger();
   private final List<String> said = new ArrayList<>();
   private volatile String failure = NO_LEADER;
   private HttpServer server;
@@ -52,8 +53,23 @@ class LeaderWaitTest {
   private void answer(HttpExchange exchange) throws IOException {
     boolean fails = failuresLeft.getAndDecrement() > 0;
     exchange.sendResponseHeaders(fails ? 503 : 200, 0);
-    exchange.getResponseBody().write((fails ? failure : "{}").getBytes(UTF_8));
+    exchange.getResponseBody().write((fails ? failure : cluster()).getBytes(UTF_8));
     exchange.close();
+  }
+
+  private String cluster() {
+    int level = lowLevelsLeft.getAndDecrement() > 0 ? 1 : 9;
+    return "{\"newestFormatLevel\": 9, \"formatLevel\": " + level + "}";
+  }
+
+  @Test
+  void itAlsoWaitsUntilANewClusterHasRaisedItsFormatLevel() throws Exception {
+    failuresLeft.set(2);
+    lowLevelsLeft.set(2);
+
+    LeaderWait.run(client, LeaderWait.PATIENCE, said::add);
+
+    assertEquals(-1, lowLevelsLeft.get());
   }
 
   @ParameterizedTest
