@@ -19,9 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A record that is larger than a buffer comes in pieces. */
+@Tag("slow")
 class LargeRecordsTest {
   private static final int RECORDS = 24;
 

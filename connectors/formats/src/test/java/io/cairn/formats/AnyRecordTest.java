@@ -28,12 +28,14 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Any record is the same after it was written and read, and others see its types and values. */
+@Tag("slow")
 class AnyRecordTest {
   private static final int ROUNDS = 40;
 

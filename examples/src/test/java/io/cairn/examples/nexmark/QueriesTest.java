@@ -17,9 +17,11 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Exact, whatever happens to the tasks: they fail, are rescaled and get a new version. */
+@Tag("slow")
 class QueriesTest {
   private static final int EVENTS = 4_000;
   private static final int PER_SECOND = 100;

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Reads answers that were recorded from a running cluster of a release. Each file is named after
  * its record.
  */
+@Tag("slow")
 class RecordedAnswersTest {
   private static final Path RECORDED = Path.of("src/test/resources/answers");
 

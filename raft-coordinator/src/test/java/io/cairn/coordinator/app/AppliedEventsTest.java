@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the history tells does not depend on how events were put into batches. */
+@Tag("slow")
 class AppliedEventsTest {
   private static final int SEEDS = Boolean.getBoolean("cairn.full") ? 60 : 10;
   private static final List<String> NAMES =

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the leader's plans against the rules, while one job kills each agent on which it runs. */
+@Tag("slow")
 final class SuspectsTest {
   private static final int SECONDS_TO_RESTART = 10;
 
@@ -174,7 +175,6 @@ final class SuspectsTest {
   }
 
   @Test
-  @Tag("slow")
   void amongManyJobsOnScarceSlotsOnlyTheKillerIsHeld() {
     long first = Long.getLong("cairn.firstSeed", 1);
     for (long seed = first; seed < first + (Boolean.getBoolean("cairn.full") ? 100 : 20); seed++) {

@@ -20,10 +20,12 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What readers find in a file sink's directory, and what they may do with it. */
+@Tag("slow")
 class FileSinkReadersTest {
   private static final Instant NIGHT = Instant.parse("2027-01-31T23:30:00Z");
   @TempDir Path directory;

@@ -27,6 +27,7 @@ import io.cairn.testing.OperatorRun;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Examples of changes. The golden states have durations of one hour, records between the minutes
  * 600 and 620, and the watermark 620. Release 0.4.0 wrote them without their parameters.
  */
+@Tag("slow")
 class ChangeExamplesTest {
   @TempDir private Path directory;
 

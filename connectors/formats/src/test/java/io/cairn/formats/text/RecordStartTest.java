@@ -9,8 +9,10 @@ import io.cairn.storage.blob.BlobInput;
 import java.util.NavigableSet;
 import java.util.Random;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class RecordStartTest {
   private static final Syntax CSV = new Syntax(',', '"', '\0', '\n');
   private static final String[] SOUND = {"a", "", "\"b\"", "\"\"", "\"c\nd\"", "\"e\"\"f\"", "5\""};

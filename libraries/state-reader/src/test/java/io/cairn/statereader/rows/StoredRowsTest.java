@@ -34,6 +34,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,7 @@ import org.rocksdb.SstFileWriter;
 import org.rocksdb.StringAppendOperator;
 
 /** Compares the reader of stored rows with RocksDB itself, on random histories of a database. */
+@Tag("slow")
 class StoredRowsTest {
   private static final byte[] END = {-1};
 
