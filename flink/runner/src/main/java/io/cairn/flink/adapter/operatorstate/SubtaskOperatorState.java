@@ -179,6 +179,11 @@ public final class SubtaskOperatorState {
     return state;
   }
 
+  /** Takes the place of {@link #restore} if the operators begin again without their state. */
+  public void discard() {
+    inherited = List.of();
+  }
+
   /** Returns, after {@link #restore}, whether all old subtasks of the vertex had finished. */
   public boolean hadAllFinished() {
     return hadAllFinished;

@@ -171,15 +171,18 @@ final class SubtaskRestore {
    */
   @Nullable TaskStateSnapshot complete(byte[] share, OptionalLong restoredId, boolean hasState)
       throws IOException {
-    if (!hasState && state.hasCheckpoint()) {
-      // The job takes no checkpoints, but Cairn has needed one to rescale, move or end it.
+    boolean beginsAgain = !hasState && state.hasCheckpoint();
+    if (beginsAgain) {
+      // The job takes no checkpoints, but Cairn has needed one to rescale, move or end it. Or the
+      // user has dropped the control task's state, without which the other state is of no use.
       if (context.isRestoredAfterEnd()) {
         return TaskStateSnapshot.FINISHED_ON_RESTORE;
       }
       List.copyOf(context.rows().names()).forEach(context.rows()::drop);
+      state.discard();
       importSavepoint();
     }
-    TaskStateSnapshot restored = moved.restore(state, ids, share);
+    TaskStateSnapshot restored = beginsAgain ? null : moved.restore(state, ids, share);
     SubtaskImport savepoint = imported;
     imported = null;
     return savepoint == null ? restored : savepoint.complete(restoredId.orElseThrow());
