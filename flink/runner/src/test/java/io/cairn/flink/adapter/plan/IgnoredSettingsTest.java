@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -37,7 +36,7 @@ final class IgnoredSettingsTest {
 
   private static List<String> warnings(String key, String value) {
     Configuration given = Configuration.fromMap(Map.of(key, value));
-    List<String> ignored = new FlinkSettings(given, Optional::empty).ignored();
+    List<String> ignored = new FlinkSettings(given, () -> DefaultCheckpoints.ALL).ignored();
     assertEquals(List.of(key), ignored);
     return Consequences.of(ignored, given);
   }
