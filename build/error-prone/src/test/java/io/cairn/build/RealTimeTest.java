@@ -44,13 +44,13 @@ class RealTimeTest {
           1 | class A { @Test void a() { java.util.function.LongSupplier c = System::nanoTime; } }
           1 | class A { long begun = System.currentTimeMillis(); @Test void a() {} }
           1 | class A { @BeforeEach void b() { Thread.onSpinWait(); } @Test void a() {} }
-          1 | class A { @Test void a() { new B(); } } class B { public void b() { Thread.yield(); } }
+          1 | class A { @Test void a() { new Object() { public void b() { Thread.yield(); } }; } }
           1 | class A { @Test void a() { var b = B.class; } } class B { B() { Thread.yield(); } }
           1 | abstract class A { @Test void a() { System.nanoTime(); } } class B extends A {}
           1 | class A { @Test void a() { Assertions.assertTimeout(null, () -> {}); } }
           0 | class A { @Test void a() {} @Tag("slow") @Test void b() { System.nanoTime(); } }
           0 | @Tag("slow") class A { @Nested class B { @Test void a() { System.nanoTime(); } } }
-          0 | class A { @Test void a() { new Await(); } } class Await { long b = System.nanoTime(); }
+          0 | class A { @Test void a() { new Await(); } } class Await { { System.nanoTime(); } }
           """)
   void aPlantedUseOfRealTimeIsFound(int expected, String source, @TempDir Path directory)
       throws IOException {
