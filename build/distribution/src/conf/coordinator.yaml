@@ -34,6 +34,10 @@ blobStore: hdfs://localhost:8020/cairn
 #  session: "127.0.0.1:7201"
 #  admin: "127.0.0.1:7301"
 
+# The admin port serves all its paths below this prefix too. Set it only for a reverse proxy that
+# does not remove its prefix.
+#pathPrefix: /cairn
+
 #raft:
 # How long a follower waits for the leader's heartbeat before it starts an election. By default, the
 # timeout adapts: it is 300 ms on an idle machine and longer on a busy one. The second follower waits
