@@ -64,9 +64,9 @@ class KillsEndToEndIT {
   void aCheckpointOutlivesItsLeaderAndTheOutputOutlivesAnAgent() throws Exception {
     gates = new Gates(directory.resolve("gates"), List.of(Failpoint.BEFORE_ACK));
     ClusterPlan plan = gates.addTo(ClusterPlan.small("kills", ClusterPlan.Store.HDFS, false));
-    try (LocalCluster started = LocalCluster.create(plan, new Patient(), System.out::println)) {
-      cluster = started;
-      cluster.start();
+    cluster = LocalCluster.create(plan, new Patient(), System.out::println);
+    try (LocalCluster running = cluster) {
+      running.start();
       assertTrue(cluster.store().startsWith("hdfs://"), cluster.store());
       submit();
       readBatch();

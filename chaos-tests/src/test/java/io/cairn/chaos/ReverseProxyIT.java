@@ -75,8 +75,8 @@ class ReverseProxyIT {
             .withAccess();
     List<Integer> ports = FreePorts.find(3);
     String address = "https://127.0.0.1:" + ports.get(0) + "/cairn";
-    try (LocalCluster cluster =
-        LocalCluster.create(plan, Unhurried.of(plan), System.out::println)) {
+    LocalCluster cluster = LocalCluster.create(plan, Unhurried.of(plan), System.out::println);
+    try (cluster) {
       cluster.start();
       try (ChildProcess nginx = startNginx(cluster, ports);
           Browser browser = Browser.start()) {

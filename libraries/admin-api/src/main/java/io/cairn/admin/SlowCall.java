@@ -134,6 +134,7 @@ record SlowCall(
           }
           return BodyHandlers.ofString().apply(head);
         };
+    @SuppressWarnings("FutureReturnValueIgnored") // Only the inner future can cancel the request.
     CompletableFuture<CompletableFuture<HttpResponse<String>>> exchange =
         request.apply(address).thenApply(to -> http.sendAsync(with(to, body, asksFirst), handler));
     CompletableFuture<HttpResponse<String>> answer = exchange.thenCompose(begun -> begun);

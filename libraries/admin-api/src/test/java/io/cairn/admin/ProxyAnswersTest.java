@@ -83,7 +83,7 @@ class ProxyAnswersTest {
             () -> {
               while (!server.isClosed()) {
                 Socket client = server.accept();
-                var alsoUnused = threads.submit(() -> serve(client, status, body, asked));
+                var unusedAnswer = threads.submit(() -> serve(client, status, body, asked));
               }
               return true;
             });

@@ -14,6 +14,7 @@ import io.cairn.process.HostPort;
 import io.cairn.process.http.ClusterHttp;
 import io.cairn.process.security.Role;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;
 import java.net.URI;
@@ -147,7 +148,8 @@ class BehindProxyTest {
   @Test
   void theClustersRequestsBypassJavasProxyUnlessThePropertyAsksForIt() throws Exception {
     ProxySelector before = ProxySelector.getDefault();
-    ProxySelector.setDefault(ProxySelector.of(new InetSocketAddress("127.0.0.1", 1)));
+    ProxySelector.setDefault(
+        ProxySelector.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1)));
     try {
       assertEquals("c1", askAsPeer().id());
       assertEquals("c1", askAsCommand().id());
