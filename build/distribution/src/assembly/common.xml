@@ -79,6 +79,7 @@
       <includes>
         <include>LICENSE</include>
         <include>CHANGELOG.md</include>
+        <include>changelog/*.md</include>
         <include>CONTRIBUTING.md</include>
         <include>SECURITY.md</include>
       </includes>

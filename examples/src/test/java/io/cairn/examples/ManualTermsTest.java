@@ -93,7 +93,7 @@ class ManualTermsTest {
     for (Path page : pages()) {
       found.addAll(matches(DEPRECATED, page, Files.readString(page)));
     }
-    assertEquals(List.of(), found, "CHANGELOG.md lists the new names");
+    assertEquals(List.of(), found, "changelog/0.4.0.md lists the new names");
   }
 
   private static List<String> matches(Pattern pattern, Path page, String text) {

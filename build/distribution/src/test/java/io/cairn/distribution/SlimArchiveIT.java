@@ -64,7 +64,16 @@ class SlimArchiveIT {
   @Test
   void itHasNoSourceDirectoryAtItsTopLevel() throws Exception {
     assertEquals(
-        Set.of("bin", "conf", "deploy", "docs", "examples", "lib", "licences", "repository"),
+        Set.of(
+            "bin",
+            "changelog",
+            "conf",
+            "deploy",
+            "docs",
+            "examples",
+            "lib",
+            "licences",
+            "repository"),
         names(Installation.slimArchive()).stream()
             .filter(name -> name.contains("/"))
             .map(name -> name.substring(0, name.indexOf('/')))

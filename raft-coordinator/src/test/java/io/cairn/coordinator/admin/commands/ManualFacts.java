@@ -74,10 +74,12 @@ final class ManualFacts {
         }
       }
     }
-    String entry = "(?ms)^## " + VERSION + "(?:(?!^#).)*?moves\\s+to\\s+format\\s+level\\s+(\\d+)";
-    for (MatchResult said : required(CHANGELOG, entry)) {
-      expect(
-          CHANGELOG, "the level of " + said.group(1), releases.get(said.group(1)), said.group(2));
+    String entry = "(?ms)^##? " + VERSION + "(?:(?!^#).)*?moves\\s+to\\s+format\\s+level\\s+(\\d+)";
+    var unusedEntries = required(CHANGELOG, entry);
+    for (String page : pages.keySet()) {
+      for (MatchResult said : found(page, entry)) {
+        expect(page, "the level of " + said.group(1), releases.get(said.group(1)), said.group(2));
+      }
     }
     return this;
   }

@@ -47,7 +47,7 @@ class ManualFactsTest {
   void aWrongFormatLevelIsFound() throws Exception {
     assertFound(OPERATIONS, "has level \\d+", "has level 4", "the level of 0.");
     assertFound(OPERATIONS, "of \\d+`", "of 11`", "the newest level in `format");
-    assertFound(CHANGELOG, "levels\\) 12\\.", "levels) 11.", "the level of 0.4.0 is 12");
+    assertFound("changelog/0.4.0.md", "levels\\) 12\\.", "levels) 11.", "the level of 0.4.0 is 12");
     assertFound(FORMATS, "\\| 7 \\| 0.4.0", "| 7 | 0.3.0", "the level of 0.3.0 is 6");
     assertFound(FORMATS, "\n\\| " + FormatLevel.NEWEST + " \\| \\d+\\..*", "", "the newest level");
     assertFound(FORMATS, "event `AgentRemoved`", "event `UpgradeJob`", "UpgradeJob is 11");
@@ -158,10 +158,11 @@ class ManualFactsTest {
 
   private static Map<String, String> manual() throws IOException {
     Map<String, String> pages = new HashMap<>();
-    try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
+    try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"));
+        Stream<Path> older = Files.list(ROOT.resolve("changelog"))) {
       Stream<Path> others =
           Stream.of("README.md", CHANGELOG, "deploy/README.md").map(ROOT::resolve);
-      for (Path page : Stream.concat(docs, others).toList()) {
+      for (Path page : Stream.concat(Stream.concat(docs, older), others).toList()) {
         if (page.toString().endsWith(".md")) {
           pages.put(ROOT.relativize(page).toString(), Files.readString(page));
         }
