@@ -59,6 +59,7 @@ final class EnteredTransitions {
         "SALVAGING->CANCELLED",
         "FAILED->CANCELLED",
         "DEPLOYING->HELD",
+        "RESTARTING->HELD",
         "HELD->RESTARTING",
         "HELD->CANCELLED");
     machine("hold", "-->HELD", "HELD->BACK", "-->BACK");
@@ -97,9 +98,17 @@ final class EnteredTransitions {
         "DRAINING->REGISTERED",
         "DRAINING->LOST",
         "LOST->DRAINING",
-        "LOST->LOST",
+        "LOST->-",
+        "DRAINING->REGISTERED+",
+        "DRAINING->STOPPED",
+        "STOPPED->REGISTERED",
+        "STOPPED->REGISTERED+",
+        "STOPPED->DRAINING",
+        "STOPPED->DRAINING+",
+        "STOPPED->-",
         "DRAINING->DRAINING+",
         "LOST->DRAINING+");
+    machine("log", "TRUSTED->ADOPTING", "ADOPTING->CAUGHT_UP", "CAUGHT_UP->TRUSTED");
     machine("sink", "TO_COMMIT->COMMITTED");
     machine(
         "checkpointing",
@@ -169,7 +178,6 @@ final class EnteredTransitions {
         "STARTING->ROLLED_BACK");
     // An upgrade may end an attempt in the log entry that starts it.
     machine("attempt", "-->FAILED");
-    machine("job", "RESTARTING->RESTARTING");
     machine("origin", "-->LEAVES_TRANSACTIONS", "-->COMMITS");
   }
 

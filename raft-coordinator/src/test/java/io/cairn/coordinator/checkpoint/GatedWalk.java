@@ -16,7 +16,7 @@ public final class GatedWalk {
   private ClusterState state = ClusterState.empty();
 
   public GatedWalk(long seed, int level) {
-    this.source = new RandomEvents(seed);
+    this.source = new RandomEvents(seed, level);
     this.level = level;
     apply(new MemberEvent.Bootstrap("cluster-1"));
     apply(new MemberEvent.FormatRaised(level));

@@ -58,8 +58,19 @@ final class Invariants {
       require(before.agents().sum() == after.agents().sum(), "a refused event changed an agent");
       require(before.clusterId().equals(after.clusterId()), "a refused event changed the id");
     }
-    checkAnswer(event, outcome);
+    if (before.oldLog() == null) {
+      // The refusals of a cluster with an old log come before it looks at the request's id.
+      checkAnswer(event, outcome);
+    }
     checkAgents(before, after);
+    OldLogInvariants.check(before, event, after);
+    if (OldLogInvariants.rewritesJobs(event) && outcome.isAccepted()) {
+      after
+          .jobs()
+          .values()
+          .forEach(job -> jobs.put(job.id(), JobInvariants.beginningWith(event, job)));
+      return;
+    }
     settings.check(before, event, outcome, after);
     for (JobState job : after.jobs().values()) {
       JobState old = before.job(job.id());

@@ -6,6 +6,7 @@ import static io.cairn.coordinator.checkpoint.Invariants.same;
 import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.Setting;
+import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -76,6 +77,18 @@ final class JobInvariants {
   private final UpgradeInvariants upgrades = new UpgradeInvariants();
   private long completed;
   private long aborted;
+
+  /** Returns the invariants of a job whose past is unknown, and checks its files. */
+  static JobInvariants beginningWith(Event event, JobState job) {
+    JobInvariants fresh = new JobInvariants();
+    fresh.completed = job.counters().completed();
+    fresh.aborted = job.counters().aborted();
+    fresh.files.check(null, event, job);
+    fresh.upgrades.beginWith(job);
+    fresh.policy.beginWith(job);
+    checkLive(job.checkpoints());
+    return fresh;
+  }
 
   private static Set<JobStatus> plus(Set<JobStatus> some, JobStatus... more) {
     Set<JobStatus> all = EnumSet.copyOf(some);
@@ -243,12 +256,13 @@ final class JobInvariants {
 
   private static void checkNewAck(
       @Nullable JobState oldJob, CheckpointState was, Event event, TaskProgress row) {
-    require(event instanceof CheckpointEvent.CheckpointComplete, "an ack out of nothing");
-    CheckpointEvent.CheckpointComplete ack = (CheckpointEvent.CheckpointComplete) event;
-    require(ack.task() == row.task() && ack.checkpoint().equals(was.id()), "another task's ack");
+    require(event instanceof CheckpointEvent.Acked, "an ack out of nothing");
+    CheckpointEvent.Acked acked = (CheckpointEvent.Acked) event;
+    Ack ack = acked.acks().stream().filter(a -> a.task() == row.task()).findFirst().orElse(null);
+    require(ack != null && acked.checkpoint().equals(was.id()), "another task's ack");
     require(
         oldJob != null
-            && RegionInvariants.isOf(oldJob, ack)
+            && RegionInvariants.isOf(oldJob, acked.attempt(), row.task())
             && (oldJob.isLiveAttempt(was.attempt()) || SalvageInvariants.waits(oldJob, was)),
         "a stranger's ack");
     require(was.status().wantsAcks(), "an ack after the decision");

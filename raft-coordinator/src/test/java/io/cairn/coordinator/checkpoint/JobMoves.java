@@ -9,6 +9,7 @@ import io.cairn.coordinator.checkpoint.rules.JobChange;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.setting.Setting;
+import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotPhase;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
@@ -81,6 +82,9 @@ final class JobMoves {
   }
 
   private Event waiting() {
+    if (job.pool().equals(ClusterMoves.POOL) && random.nextInt(8) == 0) {
+      return new ClusterMoves(random, state, requestId).moveBack(job);
+    }
     AttemptState moved = job.attempt();
     if (moved != null && moved.status() == AttemptStatus.ENDED && random.nextInt(4) == 0) {
       return new JobEvent.RestartJob(requestId, job.id(), "ada");
@@ -91,7 +95,7 @@ final class JobMoves {
   private Event deploying() {
     int dice = random.nextInt(40);
     if (dice == 0) {
-      return status(TaskPhase.FAILED, anyTask());
+      return failure();
     }
     if (dice == 1) {
       return start();
@@ -136,7 +140,7 @@ final class JobMoves {
       return lossOfAgent();
     }
     if (dice == 0) {
-      return status(TaskPhase.FAILED, anyTask());
+      return failure();
     }
     if (dice > 150
         && JobChange.cutBy(state, job, CheckpointKind.RELOCATION) != null
@@ -194,7 +198,7 @@ final class JobMoves {
       return lossOfAgent();
     }
     if (dice == 0) {
-      return status(TaskPhase.FAILED, anyTask());
+      return failure();
     }
     if (dice == 1) {
       return start();
@@ -213,6 +217,9 @@ final class JobMoves {
     }
     if (dice == 3) {
       return new JobEvent.StopJob(requestId, job.id(), StopMode.CANCEL);
+    }
+    if (dice == 29) {
+      return Samples.settings(job.id().value(), requestId, Setting.MAX_RESTARTS, 0);
     }
     List<CheckpointState> open = job.unfinished();
     boolean last = job.budget().failuresInRow() > job.policy().get(Setting.MAX_RESTARTS);
@@ -264,7 +271,35 @@ final class JobMoves {
     if (random.nextInt(12) == 0) {
       return stranger(id, attempt, checkpoint);
     }
-    return ack(checkpoint, unacked(checkpoint));
+    Event ack = ack(checkpoint, unacked(checkpoint));
+    return random.nextInt(8) == 0 ? run((CheckpointEvent.CheckpointComplete) ack) : ack;
+  }
+
+  /** Adds the acks of up to five following tasks, which need not exist. */
+  private Event run(CheckpointEvent.CheckpointComplete first) {
+    List<Ack> acks = new ArrayList<>();
+    for (int task = first.task() + random.nextInt(6); task >= first.task(); task--) {
+      acks.add(new Ack(task, first.handle(), first.stats()));
+    }
+    return new CheckpointEvent.AckRun(first.job(), first.attempt(), first.checkpoint(), acks);
+  }
+
+  /** A task fails. Sometimes a store is to blame, or no restart can help. */
+  private Event failure() {
+    int task = anyTask();
+    int cause = random.nextInt(16);
+    return new JobEvent.TaskStatusUpdate(
+        job.id(),
+        new Attempt(began(job.attemptNumber(), task)),
+        task,
+        TaskPhase.FAILED,
+        CheckpointId.NONE,
+        "why",
+        SalvageWait.NONE,
+        cause == 0,
+        cause == 1 || cause == 2,
+        cause == 3 ? "at Job.run" : "",
+        cause == 4);
   }
 
   /** Right in all but the attempt or the task. */
@@ -319,7 +354,7 @@ final class JobMoves {
   private Event start() {
     List<AgentState> agents = new ArrayList<>();
     for (AgentState agent : state.agents().values()) {
-      if (agent.mayHostMore() || random.nextInt(20) == 0) {
+      if ((agent.mayHostMore() && agent.serves(job)) || random.nextInt(20) == 0) {
         agents.add(agent);
       }
     }

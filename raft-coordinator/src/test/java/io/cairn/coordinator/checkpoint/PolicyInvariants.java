@@ -25,6 +25,11 @@ import org.jspecify.annotations.Nullable;
 final class PolicyInvariants {
   private int failures;
 
+  /** Takes the failures so far from the job itself. */
+  void beginWith(JobState job) {
+    failures = job.attempt() == null ? 0 : job.attempt().checkpointFailures();
+  }
+
   void check(@Nullable JobState old, Event event, JobState job) {
     if (old == null) {
       return;

@@ -6,6 +6,7 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
+import io.cairn.coordinator.checkpoint.event.OldLogEvent;
 import io.cairn.coordinator.checkpoint.member.Exclusion;
 import io.cairn.coordinator.checkpoint.member.Symptom;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
@@ -18,12 +19,14 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.OldLog;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Coded;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.codec.RequiredLevel;
 import io.cairn.protocol.FormatLevel;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,29 +37,37 @@ import java.util.Random;
  * partly a late, duplicate or foreign one. One per walk; owned by the walk's thread.
  */
 final class RandomEvents {
+  /** Three quarters of a usual walk. */
+  static final int EVENTS_AT_FIRST_LEVEL = 1_500;
+
   private static final int REMEMBERED = 64;
 
   private final Random random;
   private final List<Event> past = new ArrayList<>();
   private int counter;
 
+  private final int level;
   private boolean upgrades;
-  private boolean newest;
+  private int chosen;
 
+  /** Creates the events of a cluster that has the newest format level. */
   RandomEvents(long seed) {
-    random = new Random(seed);
+    this(seed, FormatLevel.NEWEST);
+  }
+
+  /**
+   * Creates the events of a cluster that has this format level for {@link #EVENTS_AT_FIRST_LEVEL}
+   * events, and is raised afterwards. As in a real cluster, no event is above the present level.
+   */
+  RandomEvents(long seed, int level) {
+    this.random = new Random(seed);
+    this.level = level;
   }
 
   /** Makes users upgrade their jobs too. Upgrades hold many other commands back. */
   RandomEvents withUpgrades() {
     upgrades = true;
     return this;
-  }
-
-  /** Raises the cluster to the newest format level at once, and uses the commands of that level. */
-  RandomEvents atNewestLevel() {
-    newest = true;
-    return withUpgrades();
   }
 
   /** Elapsed time before the event: mostly little, sometimes enough for a timeout. */
@@ -66,6 +77,10 @@ final class RandomEvents {
 
   Event next(ClusterState state) {
     Event event = choose(state);
+    while (!isAllowed(state, event)) {
+      event = choose(state);
+    }
+    chosen++;
     if (past.size() < REMEMBERED) {
       past.add(event);
     } else {
@@ -74,12 +89,18 @@ final class RandomEvents {
     return event;
   }
 
+  private static boolean isAllowed(ClusterState state, Event event) {
+    return state.hasLevel(FormatLevel.NEWEST)
+        || event instanceof MemberEvent.FormatRaised
+        || state.hasLevel(RequiredLevel.of(event).level());
+  }
+
   private Event choose(ClusterState state) {
     if (!state.isBootstrapped()) {
       return chance(50) ? new MemberEvent.Bootstrap("cluster-1") : agent(state);
     }
-    if (newest && !state.hasLevel(FormatLevel.NEWEST)) {
-      return new MemberEvent.FormatRaised(FormatLevel.NEWEST);
+    if (!state.hasLevel(level)) {
+      return new MemberEvent.FormatRaised(level);
     }
     if (state.agents().size() < 2 || chance(2)) {
       return agent(state);
@@ -87,8 +108,8 @@ final class RandomEvents {
     if (!past.isEmpty() && chance(8)) {
       return past.get(random.nextInt(past.size()));
     }
-    if (random.nextInt(1_000) == 0) {
-      return new MemberEvent.FormatRaised(2 + random.nextInt(4));
+    if (chosen >= EVENTS_AT_FIRST_LEVEL && chance(1)) {
+      return new MemberEvent.FormatRaised(1 + random.nextInt(FormatLevel.NEWEST));
     }
     if (chance(6)) {
       return foreign();
@@ -102,17 +123,30 @@ final class RandomEvents {
     if (live.isEmpty() || (live.size() < 3 && chance(2))) {
       return submit(state);
     }
-    JobState job = live.get(random.nextInt(live.size()));
-    if (newest && job.status().isEnded() && chance(5)) {
+    return about(state, live.get(random.nextInt(live.size())));
+  }
+
+  private Event about(ClusterState state, JobState job) {
+    OldLog old = state.oldLog();
+    if (old != null && chance(70)) {
+      return new OldLogMoves(random, state, "o" + counter++).next(old, job);
+    }
+    if (random.nextInt(2_000) == 0) {
+      return new OldLogEvent.OldLogFound("the store has a newer checkpoint");
+    }
+    if (chance(2)) {
+      return new ClusterMoves(random, state, "m" + counter++).next(job);
+    }
+    if (job.status().isEnded() && chance(5)) {
       CheckpointId which = chance(50) ? CheckpointId.NONE : job.newestCompleted();
       return new CheckpointEvent.CheckpointsDeleted("d" + counter++, job.id(), which, chance(50));
     }
-    if (newest && job.status() == JobStatus.RESTARTING && chance(3)) {
+    if (job.status() == JobStatus.RESTARTING && chance(2)) {
       return counter++ % 2 == 0
           ? new JobEvent.JobHeld(job.id(), job.attemptNumber(), "3 agents ran out of memory")
           : killBy(job);
     }
-    if (newest && chance(2) && job.attempt() != null) {
+    if (chance(1) && job.attempt() != null) {
       return ofHealth(job, job.attempt().placement().get(0).agent());
     }
     Event ofUpgrade = upgrades ? new UpgradeMoves(random).next(state, job, "u" + counter++) : null;
@@ -161,6 +195,9 @@ final class RandomEvents {
     JobSpec spec =
         chance(40) ? plain : Samples.spec(name, plain.graph(), RandomSettings.policy(random));
     String requestId = "s" + random.nextInt(200);
+    if (chance(8)) {
+      return new ClusterMoves(random, state, "e" + counter++).restore(spec);
+    }
     Event from =
         chance(40) ? new SavepointMoves(random).submit(state, spec, "f" + counter++) : null;
     if (from == null && chance(30)) {
@@ -179,15 +216,17 @@ final class RandomEvents {
     }
     if (known != null && chance(15)) {
       int request = random.nextInt(200);
-      return request % 8 == 0
+      return request % (known.hasStopped() ? 2 : 8) == 0
           ? new AgentEvent.AgentRemoved("r" + request, known.id(), "ada")
           : new AgentEvent.AgentDraining(
               "d" + request, known.id(), chance(40), "ada", random.nextInt(3));
     }
     String nonce = known == null || chance(30) ? "n" + random.nextInt(8) : known.nonce();
     int slots = chance(5) ? 0 : 12;
+    int port = chance(5) ? 0 : 4000;
+    String pool = name.equals("a3") && nonce.equals("n0") ? ClusterMoves.POOL : "";
     return new AgentEvent.RegisterAgent(
-        new AgentId(name), nonce, "127.0.0.1", chance(5) ? 0 : 4000, slots, salvage(), "", "");
+        new AgentId(name), nonce, "127.0.0.1", port, slots, salvage(), "", pool);
   }
 
   private SalvageWait salvage() {

@@ -2,19 +2,15 @@ package io.cairn.coordinator.checkpoint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.event.HealthEvent;
-import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
+import io.cairn.protocol.FormatLevel;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -25,15 +21,20 @@ import org.junit.jupiter.api.Test;
 
 /** In the profile {@code simulator}, {@code -Dcairn.seed=N} replays one seed. */
 class RandomWalkTest {
-  private static final int SEEDS = Boolean.getBoolean("cairn.full") ? 3_000 : 300;
+  private static final int SEEDS = Boolean.getBoolean("cairn.full") ? 2_000 : 200;
   private static final int EVENTS = 2_000;
   private static final long FIRST_SEED = Long.getLong("cairn.firstSeed", 1);
 
   @Test
-  void everyInvariantHoldsForTheFirstSeeds() {
-    for (long seed = -5; seed <= 15; seed++) {
-      Walk.run(StateMachine::apply, seed, EVENTS, new TransitionLog());
+  void everyInvariantHoldsForTheFirstSeedsAndForOneOfEachFormatLevel() {
+    TransitionLog log = new TransitionLog();
+    for (long seed = -5; seed <= 7; seed++) {
+      Walk.run(StateMachine::apply, seed, EVENTS, log);
     }
+    for (long seed = 8; seed < 4L * FormatLevel.NEWEST; seed += 4) {
+      Walk.run(StateMachine::apply, seed, EVENTS / 4, log);
+    }
+    assertEquals(FormatLevel.NEWEST, log.levels().size(), "events by level: " + log.levels());
   }
 
   @Test
@@ -42,6 +43,7 @@ class RandomWalkTest {
     TransitionLog log = new TransitionLog();
     Long only = Long.getLong("cairn.seed");
     if (only != null) {
+      System.out.println("seed " + only + " begins at format level " + Walk.levelOf(only));
       Walk.run(StateMachine::apply, only, EVENTS, log);
       return;
     }
@@ -51,8 +53,8 @@ class RandomWalkTest {
             + SEEDS
             + " seeds after "
             + skipped
-            + ", and a third as many negative ones");
-    LongStream.rangeClosed(-SEEDS / 3, SEEDS)
+            + ", and half as many negative ones");
+    LongStream.rangeClosed(-SEEDS / 2, SEEDS)
         .map(seed -> seed + Long.signum(seed) * skipped)
         .parallel()
         .forEach(
@@ -61,50 +63,21 @@ class RandomWalkTest {
               Walk.run(StateMachine::apply, seed, EVENTS, own);
               log.add(own);
             });
+    log.levels().forEach((level, count) -> System.out.println(count + " events at level " + level));
+    log.accepted().forEach((event, count) -> System.out.println(count + " accepted " + event));
     log.counts().forEach((transition, count) -> System.out.println(count + " " + transition));
-    Set<String> missing = new TreeSet<>(EnteredTransitions.ALL);
-    missing.removeAll(log.counts().keySet());
-    assertEquals(
-        Set.of(), missing, "transitions of docs/internals/state-machines.md never reached");
-    Set<String> unknown = new TreeSet<>(log.counts().keySet());
-    unknown.removeAll(EnteredTransitions.ALL);
-    assertEquals(
-        Set.of(), unknown, "transitions that docs/internals/state-machines.md does not have");
+    assertNone(
+        log.counts().keySet(), EnteredTransitions.ALL, "transitions that EnteredTransitions lacks");
+    assertNone(EnteredTransitions.ALL, log.counts().keySet(), "transitions never reached");
+    assertNone(TransitionLog.allEvents(), log.accepted().keySet(), "events never accepted");
+    assertEquals(FormatLevel.NEWEST, log.levels().size(), "events by level: " + log.levels());
   }
 
-  @Test
-  @Tag("simulator")
-  void everyInvariantHoldsAtTheNewestFormatLevelWithProbationsAndRollbacks() {
-    Long only = Long.getLong("cairn.seed");
-    if (only != null) {
-      walkAtNewestLevel(StateMachine::apply, only);
-      return;
-    }
-    Set<Class<?>> accepted = new HashSet<>();
-    Apply noting =
-        (state, batch) -> {
-          Step step = StateMachine.apply(state, batch);
-          if (step.outcomes().get(0).isAccepted()) {
-            accepted.add(batch.events().get(0).getClass());
-          }
-          return step;
-        };
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS / 6; seed++) {
-      walkAtNewestLevel(noting, seed);
-    }
-    Set<Class<?>> missing = new HashSet<>(Set.of(VersionEvent.class.getPermittedSubclasses()));
-    missing.addAll(
-        Set.of(
-            CheckpointEvent.CheckpointsDeleted.class,
-            JobEvent.JobHeld.class,
-            AgentEvent.AgentKilled.class));
-    missing.addAll(Set.of(HealthEvent.class.getPermittedSubclasses()));
-    missing.removeAll(accepted);
-    assertEquals(Set.of(), missing, "events that were never accepted");
-  }
-
-  private static void walkAtNewestLevel(Apply machine, long seed) {
-    Walk.run(machine, new RandomEvents(seed).atNewestLevel(), seed, EVENTS, new TransitionLog());
+  /** Asserts that nothing is left of the first set without the second. */
+  static void assertNone(Set<String> all, Set<String> except, String what) {
+    Set<String> left = new TreeSet<>(all);
+    left.removeAll(except);
+    assertEquals(Set.of(), left, what);
   }
 
   @Test

@@ -2,10 +2,10 @@ package io.cairn.coordinator.checkpoint;
 
 import static io.cairn.coordinator.checkpoint.Invariants.require;
 
-import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
 import org.jspecify.annotations.Nullable;
 
@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 final class RegionInvariants {
   private RegionInvariants() {}
 
-  /** Whether the ack is of the newest run of that task. */
-  static boolean isOf(JobState job, CheckpointEvent.CheckpointComplete ack) {
+  /** Whether an ack of that attempt is of the newest run of that task. */
+  static boolean isOf(JobState job, Attempt sender, int task) {
     AttemptState attempt = job.attempt();
-    int region = new FailoverRegions(job.spec().graph()).of(ack.task());
-    return attempt != null && attempt.regions().attempt(region).equals(ack.attempt());
+    int region = new FailoverRegions(job.spec().graph()).of(task);
+    return attempt != null && attempt.regions().attempt(region).equals(sender);
   }
 
   static void check(@Nullable JobState old, JobState job) {

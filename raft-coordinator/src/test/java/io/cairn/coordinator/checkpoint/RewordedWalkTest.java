@@ -10,6 +10,7 @@ import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.protocol.FormatLevel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -22,10 +23,11 @@ class RewordedWalkTest {
   void otherReasonsInTheEventsGiveTheSameHash() {
     int otherTexts = 0;
     for (long seed = 1; seed <= SEEDS; seed++) {
-      RandomEvents events =
-          seed % 2 == 0 ? new RandomEvents(seed).withUpgrades() : new RandomEvents(seed);
+      int level = seed % 3 == 0 ? RuleLevel.HASH_WITHOUT_TEXTS : FormatLevel.NEWEST;
+      RandomEvents plain = new RandomEvents(seed, level);
+      RandomEvents events = seed % 2 == 0 ? plain.withUpgrades() : plain;
       ClusterState state = apply(ClusterState.empty(), 0, new MemberEvent.Bootstrap("cluster-1"));
-      state = apply(state, 0, new MemberEvent.FormatRaised(RuleLevel.HASH_WITHOUT_TEXTS));
+      state = apply(state, 0, new MemberEvent.FormatRaised(level));
       ClusterState twin = state;
       for (int step = 0; step < STEPS; step++) {
         Event event = events.next(state);

@@ -47,8 +47,14 @@ final class SavepointInvariants {
               + " became "
               + job.savepoints().stop());
     }
+    // A job that returns to a cut before it has a checkpoint of its own has begun at that cut.
+    boolean returned =
+        UpgradeInvariants.isDone(old, job)
+            && old.versions().starting().toCut() != null
+            && old.newestCompleted().isNone();
     require(
-        Objects.equals(provenOrigin(old), provenOrigin(job)), "where the job began was changed");
+        returned || Objects.equals(provenOrigin(old), provenOrigin(job)),
+        "where the job began was changed");
     for (CheckpointState was : old.checkpoints().values()) {
       CheckpointState now = job.checkpoint(was.id());
       if (was.kind().isSavepoint() && !same(was, now)) {

@@ -38,8 +38,13 @@ final class ScaleInvariants {
     }
     boolean waits = job.scale().wish() != null;
     boolean moved = attempt != null && attempt.status() == AttemptStatus.ENDED;
+    // A checkpoint of another cluster is restored as it is, and the cut follows in a later attempt.
+    boolean waited = old != null && old.scale().wish() != null && old.status() == job.status();
+    boolean foreign =
+        job.savepoints().foreign() != null && (job.newestCompleted().isNone() || waited);
     require(
         !waits
+            || (foreign && !job.status().isEnded())
             || job.status() == JobStatus.DEPLOYING
             || job.status() == JobStatus.RUNNING
             || job.status() == JobStatus.SALVAGING

@@ -2,6 +2,7 @@ package io.cairn.coordinator.checkpoint;
 
 import static io.cairn.coordinator.checkpoint.Invariants.same;
 
+import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
@@ -12,17 +13,46 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobScale;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.OldLog;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the transitions of each machine by comparing states, without asking the rules. */
 final class TransitionLog {
   private final Map<String, Integer> counts = new TreeMap<>();
+  private final Map<String, Integer> accepted = new TreeMap<>();
+  private final Map<Integer, Integer> levels = new TreeMap<>();
+
+  /** Returns the names of all kinds of events. */
+  static Set<String> allEvents() {
+    return kindsOf(Event.class).collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static Stream<String> kindsOf(Class<?> type) {
+    return type.isSealed()
+        ? Arrays.stream(type.getPermittedSubclasses()).flatMap(TransitionLog::kindsOf)
+        : Stream.of(type.getSimpleName());
+  }
+
+  /** Returns how often each kind of event was accepted. */
+  Map<String, Integer> accepted() {
+    return accepted;
+  }
+
+  /** Returns how many events were applied at each format level. */
+  Map<Integer, Integer> levels() {
+    return levels;
+  }
 
   Map<String, Integer> counts() {
     return counts;
@@ -31,25 +61,52 @@ final class TransitionLog {
   /** Adds what another walk has counted. */
   synchronized void add(TransitionLog other) {
     other.counts.forEach((transition, count) -> counts.merge(transition, count, Integer::sum));
+    other.accepted.forEach((event, count) -> accepted.merge(event, count, Integer::sum));
+    other.levels.forEach((level, count) -> levels.merge(level, count, Integer::sum));
   }
 
-  void observe(ClusterState before, ClusterState after) {
+  /** Counts a step that has applied one event. */
+  void observe(ClusterState before, Event event, Step step) {
+    ClusterState after = step.next();
+    levels.merge(before.members().format(), 1, Integer::sum);
+    if (step.outcomes().get(0).isAccepted()) {
+      accepted.merge(event.getClass().getSimpleName(), 1, Integer::sum);
+    }
+    if (!recovery(before).equals(recovery(after))) {
+      count("log", recovery(before), recovery(after));
+    }
+    if (!OldLogInvariants.rewritesJobs(event)) {
+      observeCluster(before, after);
+    }
+  }
+
+  private static String recovery(ClusterState state) {
+    OldLog old = state.oldLog();
+    return old == null ? "TRUSTED" : old.caughtUp() ? "CAUGHT_UP" : "ADOPTING";
+  }
+
+  private void observeCluster(ClusterState before, ClusterState after) {
+    for (AgentState old : before.agents().values()) {
+      if (after.agent(old.id()) == null) {
+        count("agent", old.shownStatus(), "-");
+      }
+    }
     for (AgentState agent : after.agents().values()) {
       AgentState old = before.agent(agent.id());
-      if (!same(old, agent)) {
-        String fresh = old == null || old.incarnation().equals(agent.incarnation()) ? "" : "+";
+      String fresh = old == null || old.incarnation().equals(agent.incarnation()) ? "" : "+";
+      if (old == null || old.shownStatus() != agent.shownStatus() || !fresh.isEmpty()) {
         count("agent", old == null ? null : old.shownStatus(), agent.shownStatus() + fresh);
       }
     }
     for (JobState job : after.jobs().values()) {
       JobState old = before.job(job.id());
       if (!same(old, job)) {
-        observe(old, job);
+        observeJob(old, job);
       }
     }
   }
 
-  private void observe(@Nullable JobState old, JobState job) {
+  private void observeJob(@Nullable JobState old, JobState job) {
     boolean newAttempt = old != null && !old.attemptNumber().equals(job.attemptNumber());
     if (old != null) {
       observePolicy(old, job);
@@ -60,7 +117,8 @@ final class TransitionLog {
       boolean leaves = job.savepoints().origin().leavesTransactions();
       count("origin", null, leaves ? "LEAVES_TRANSACTIONS" : "COMMITS");
     }
-    if (old == null || old.status() != job.status() || newAttempt) {
+    boolean redeployed = newAttempt && job.status() == JobStatus.DEPLOYING;
+    if (old == null || old.status() != job.status() || redeployed) {
       count("job", old == null ? null : old.status(), job.status().toString());
     }
     AttemptState attempt = job.attempt();

@@ -62,6 +62,11 @@ final class UpgradeInvariants {
     return job.versions().done() > old.versions().done();
   }
 
+  /** Takes the versions of the job's present checkpoints from the job itself. */
+  void beginWith(JobState job) {
+    job.checkpoints().values().forEach(each -> writers.put(each.id(), job.specOf(each)));
+  }
+
   void check(ClusterState state, Event event, JobState old, JobState job) {
     boolean changed = !same(old.versions(), job.versions()) || !same(old.spec(), job.spec());
     for (CheckpointState checkpoint : job.checkpoints().values()) {

@@ -11,6 +11,7 @@ import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
 import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
@@ -56,7 +57,7 @@ final class UpgradeMoves {
     if (other != null) {
       return other;
     }
-    if (random.nextInt(30) != 0) {
+    if (random.nextInt(job.status() == JobStatus.HELD ? 5 : 30) != 0) {
       return null;
     }
     String name = job.spec().name();
@@ -76,7 +77,7 @@ final class UpgradeMoves {
     JobSpec to = Samples.withJar(job.spec().withGraph(graph), (char) ('0' + random.nextInt(10)));
     Map<Setting, Long> settings =
         random.nextInt(3) == 0 ? Map.of(Setting.RETAINED, (long) random.nextInt(4)) : Map.of();
-    if (versions && random.nextBoolean()) {
+    if (versions && random.nextInt(4) == 0) {
       settings = Map.of(Setting.RETAINED, 1L, Setting.ROLLBACK_WINDOW_MILLIS, 1_000L);
     }
     long probation = versions && random.nextBoolean() ? random.nextInt(3_000) : 0;
@@ -106,7 +107,7 @@ final class UpgradeMoves {
     if (job.versions().pending() != null && random.nextBoolean()) {
       return new VersionEvent.CutGivenUp(job.id(), job.attemptNumber());
     }
-    if (history.previous().isEmpty() || random.nextInt(3) != 0) {
+    if (history.previous().isEmpty() || random.nextBoolean()) {
       return null;
     }
     return switch (random.nextInt(4)) {
@@ -120,7 +121,7 @@ final class UpgradeMoves {
               new TreeMap<>(Map.of(Setting.ROLLBACK_WINDOW_MILLIS, 2_000L * random.nextInt(4))));
       default ->
           new VersionEvent.ReturnToCut(
-              requestId, job.id(), history.present() - random.nextInt(4), "ada");
+              requestId, job.id(), history.present() - 1 - random.nextInt(4) / 3, "ada");
     };
   }
 }

@@ -1,10 +1,12 @@
 package io.cairn.coordinator.checkpoint;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.codec.LogCodec;
 import io.cairn.coordinator.codec.SnapshotCodec;
+import io.cairn.protocol.FormatLevel;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -18,15 +20,26 @@ public final class Walk {
 
   private Walk() {}
 
-  /** Throws AssertionError with the seed and the step when an invariant breaks. */
-  static ClusterState run(Apply machine, long seed, int events, TransitionLog log) {
-    // Walks with a negative seed have upgrades.
-    RandomEvents source = seed < 0 ? new RandomEvents(seed).withUpgrades() : new RandomEvents(seed);
-    return run(machine, source, seed, events, log);
+  /**
+   * Returns the format level at which the walk of a seed begins. Three of four seeds have the
+   * newest level, and the others go through the older ones in turn.
+   */
+  static int levelOf(long seed) {
+    int oldest = seed < 0 ? SinceLevel.UPGRADES : FormatLevel.FIRST;
+    return seed % 4 != 0
+        ? FormatLevel.NEWEST
+        : oldest + Math.floorMod(seed / 4, FormatLevel.NEWEST - oldest);
   }
 
-  static ClusterState run(
-      Apply machine, RandomEvents source, long seed, int events, TransitionLog log) {
+  /** Returns the events of a seed. Walks with a negative seed have upgrades. */
+  static RandomEvents source(long seed) {
+    RandomEvents source = new RandomEvents(seed, levelOf(seed));
+    return seed < 0 ? source.withUpgrades() : source;
+  }
+
+  /** Throws AssertionError with the seed and the step when an invariant breaks. */
+  static ClusterState run(Apply machine, long seed, int events, TransitionLog log) {
+    RandomEvents source = source(seed);
     Invariants invariants = new Invariants();
     ClusterState state = ClusterState.empty();
     for (int i = 0; i < events; i++) {
@@ -37,7 +50,7 @@ public final class Walk {
         Invariants.require(read.equals(batch), "the batch changed in the log");
         Step step = machine.apply(state, read);
         invariants.check(state, event, step.outcomes().get(0), step.next());
-        log.observe(state, step.next());
+        log.observe(state, event, step);
         state = step.next();
         if (i % ROUND_TRIP_EVERY == 0) {
           checkRoundTrip(state);
@@ -46,6 +59,8 @@ public final class Walk {
         throw new AssertionError(
             "seed "
                 + seed
+                + " at format level "
+                + state.members().format()
                 + ", event "
                 + i
                 + " "
