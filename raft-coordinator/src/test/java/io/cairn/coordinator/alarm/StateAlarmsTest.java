@@ -3,11 +3,11 @@ package io.cairn.coordinator.alarm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -250,19 +250,18 @@ class StateAlarmsTest {
   }
 
   @Test
-  void aJobWithoutSlotsIsCriticalAtOnce() {
+  void belowLevel8AJobWithoutASlotForEachTaskIsCriticalAtOnce() {
     JobSpec wide = Samples.pipeline("wide", 40);
     assertEquals(
         "critical wide: does not run: too few free slots; it needs "
             + wide.graph().taskCount()
             + ", 80 are free",
-        after(0, Scenario.submitted(wide)));
+        after(0, Scenario.submitted(SinceLevel.CHAIN_SLOTS - 1, wide)));
   }
 
   @Test
   void fromLevel8OnAJobNeedsASlotForEachChain() {
-    Scenario wide =
-        Scenario.submitted(Samples.pipeline("wide", 41)).then(new MemberEvent.FormatRaised(8));
+    Scenario wide = Scenario.submitted(Samples.pipeline("wide", 41));
     assertEquals(
         "critical wide: does not run: too few free slots; it needs 82, 80 are free",
         after(0, wide));
@@ -272,7 +271,6 @@ class StateAlarmsTest {
   void regionsThatStillRunDoNotCountAgainstTheirOwnJob() {
     Scenario s =
         Scenario.submitted(Samples.apart("wide", 40))
-            .then(new MemberEvent.FormatRaised(8))
             .then(Samples.start(1, 0, 0, 80, Scenario.PLACE))
             .allRunning(1);
     s.then(Samples.register("a2", "smaller", 1)).then(Samples.status(1, 1, 0, TaskPhase.FAILED, 0));
@@ -312,7 +310,7 @@ class StateAlarmsTest {
 
   @Test
   void aJobThatFailedAndIsCancelledHasBeenSeen() {
-    Scenario scenario = failed().then(new MemberEvent.FormatRaised(3));
+    Scenario scenario = failed();
     scenario.then(new JobEvent.StopJob("seen", scenario.job().id(), StopMode.CANCEL));
     assertEquals("", after(100_000, scenario));
   }

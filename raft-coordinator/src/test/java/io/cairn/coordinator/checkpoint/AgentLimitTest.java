@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
@@ -20,7 +19,7 @@ class AgentLimitTest {
   private static final int MAX_AGENTS = 1_000;
 
   private static Scenario full(int level) {
-    Scenario scenario = Scenario.bootstrapped().then(new MemberEvent.FormatRaised(level));
+    Scenario scenario = Scenario.bootstrapped(level);
     for (int number = 3; number <= MAX_AGENTS; number++) {
       scenario.then(Samples.register("a" + number, "n", 1));
     }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
@@ -20,7 +19,6 @@ import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
 import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
-import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +42,7 @@ class BeginsAgainTest {
   }
 
   private static Scenario running(JobSpec spec) {
-    return Scenario.running(spec).then(new MemberEvent.FormatRaised(RuleLevel.BEGINS_AGAIN));
+    return Scenario.running(spec);
   }
 
   private static void cut(Scenario scenario, CheckpointKind kind) {

@@ -27,10 +27,13 @@ import org.junit.jupiter.api.Test;
 
 /** What grows is bounded, and large jobs stay cheap. */
 class BoundsTest {
+  /** Each job keeps so many ended checkpoints besides those of the whole cluster. */
+  private static final int OF_EACH_JOB = 20;
+
   @Test
   void historyIsBoundedAndTheCountsStayExact() {
     Scenario scenario = Scenario.running(Samples.pipeline("job", 10));
-    int rounds = History.MAX_OTHERS + 200;
+    int rounds = History.MAX_OTHERS + OF_EACH_JOB + 200;
     for (int id = 1; id <= rounds; id++) {
       scenario.then(Samples.request(1, CheckpointKind.PERIODIC, ""));
       for (int task = 0; task < 29; task++) {
@@ -39,7 +42,7 @@ class BoundsTest {
       scenario.then(Samples.abort(1, id, AbortReason.PERSON));
     }
     assertEquals(rounds, scenario.job().counters().aborted());
-    assertEquals(History.MAX_OTHERS, scenario.job().checkpoints().size());
+    assertEquals(History.MAX_OTHERS + OF_EACH_JOB, scenario.job().checkpoints().size());
     assertTrue(scenario.state().history().rows() <= History.MAX_ROWS);
     assertNull(scenario.job().checkpoint(new CheckpointId(200)));
     assertEquals(0, scenario.checkpoint(201).tasks().size());

@@ -48,7 +48,7 @@ final class ChainSlotsTest {
   }
 
   private static Scenario submitted(int level, JobSpec spec) {
-    return Scenario.submitted(spec).then(new MemberEvent.FormatRaised(level));
+    return Scenario.submitted(level, spec);
   }
 
   @Test
@@ -71,7 +71,7 @@ final class ChainSlotsTest {
   @Test
   void twoEdgesBetweenTheSameOperatorsAreTwoInputs() {
     JobSpec union = job(2, READ_MAP, READ_MAP, MAP_WRITE);
-    Scenario s = Scenario.running(union).then(new MemberEvent.FormatRaised(8)).completed(1, 1);
+    Scenario s = Scenario.running(union).completed(1, 1);
     assertEquals(CheckpointStatus.COMPLETED, s.checkpoint(1).status());
     assertEquals(Map.of(Scenario.PLACE.agent(), 4), Slots.used(s.state()));
   }
@@ -94,8 +94,7 @@ final class ChainSlotsTest {
 
   @Test
   void aRunningJobGivesSlotsBackWhenTheLevelIsRaised() {
-    Scenario s =
-        Scenario.running(job(2, READ_MAP, MAP_WRITE)).then(new MemberEvent.FormatRaised(7));
+    Scenario s = Scenario.running(7, job(2, READ_MAP, MAP_WRITE));
     assertEquals(Map.of(Scenario.PLACE.agent(), 6), Slots.used(s.state()));
     s.then(new MemberEvent.FormatRaised(8));
     assertEquals(JobStatus.RUNNING, s.job().status());
@@ -117,16 +116,14 @@ final class ChainSlotsTest {
 
   @Test
   void aFailedRegionGivesItsSlotBack() {
-    Scenario s =
-        Scenario.running(job(3, READ_MAP, MAP_WRITE)).then(new MemberEvent.FormatRaised(8));
+    Scenario s = Scenario.running(job(3, READ_MAP, MAP_WRITE));
     s.then(Samples.status(1, 1, 4, TaskPhase.FAILED, 0));
     assertEquals(Map.of(Scenario.PLACE.agent(), 2), Slots.used(s.state()));
   }
 
   @Test
   void aRescaleNeedsASlotForEachChain() {
-    Scenario s =
-        Scenario.running(job(1, READ_MAP, MAP_WRITE)).then(new MemberEvent.FormatRaised(8));
+    Scenario s = Scenario.running(job(1, READ_MAP, MAP_WRITE));
     s.then(new JobEvent.RescaleJob("r1", s.job().id(), 81, new TreeMap<>(), "ada"));
     assertTrue(
         s.last().reason().startsWith("81 slots are needed, 80 are there"), s.last().reason());

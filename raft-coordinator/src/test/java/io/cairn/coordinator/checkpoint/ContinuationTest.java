@@ -22,6 +22,8 @@ import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.protocol.FormatLevel;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -58,7 +60,7 @@ class ContinuationTest {
   void itContinuesFromTheNewestCheckpoint() {
     Scenario scenario = cancelled().then(again(JOB, "b"));
     assertEquals(
-        new RestoreOrigin(ONE, new CheckpointId(2), new TreeSet<>(), false),
+        new RestoreOrigin(ONE, new CheckpointId(2), new TreeSet<>(), false, true),
         job(scenario, 2).savepoints().origin());
     assertEquals(new CheckpointId(2), job(scenario, 2).counters().lastCheckpoint());
     Walk.checkRoundTrip(scenario.state());
@@ -81,7 +83,7 @@ class ContinuationTest {
             .then(new JobEvent.StopJob("stop", ONE, StopMode.CANCEL))
             .then(again(JOB, "b"));
     assertEquals(
-        new RestoreOrigin(ONE, new CheckpointId(2), new TreeSet<>(), false),
+        new RestoreOrigin(ONE, new CheckpointId(2), new TreeSet<>(), false, true),
         job(scenario, 2).savepoints().origin());
   }
 
@@ -102,14 +104,20 @@ class ContinuationTest {
             .then(new JobEvent.StopJob("stop-2", TWO, StopMode.CANCEL))
             .then(again(JOB, "c"));
     assertEquals(
-        new RestoreOrigin(ONE, new CheckpointId(2), new TreeSet<>(), false),
+        new RestoreOrigin(ONE, new CheckpointId(2), new TreeSet<>(), false, true),
         job(scenario, 3).savepoints().origin());
   }
 
   @Test
   void itNeverBeginsEmptyBecauseSomebodyDeletedWhatItNeeds() {
+    assertTrue(afterDeletion(FormatLevel.NEWEST).contains("which has been deleted"));
+    assertTrue(afterDeletion(RuleLevel.NAME_HISTORY - 1).contains("is gone; begin afresh"));
+  }
+
+  /** Returns the refusal of a job whose name has lost the savepoint from which it continues. */
+  private static String afterDeletion(int level) {
     Scenario scenario =
-        Scenario.running(JOB)
+        Scenario.running(level, JOB)
             .then(savepoint(1, "only", "s"))
             .allAcked(1, 1)
             .then(durable(1, 1))
@@ -121,7 +129,7 @@ class ContinuationTest {
         .then(new JobEvent.StopJob("stop-2", TWO, StopMode.CANCEL))
         .then(new CheckpointEvent.SavepointDeleted("e", ONE, "only", "bob"))
         .then(again(JOB, "c"));
-    assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("is gone; begin afresh"));
+    return refusal(scenario, Outcome.Code.CONFLICT);
   }
 
   @Test

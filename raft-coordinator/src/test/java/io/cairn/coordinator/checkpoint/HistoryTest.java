@@ -31,10 +31,7 @@ import org.junit.jupiter.api.Test;
 class HistoryTest {
   /** Jobs with a task each, of a cluster that has this format level. */
   private static Scenario cluster(int jobs, int level) {
-    Scenario scenario =
-        Scenario.bootstrapped()
-            .then(new MemberEvent.FormatRaised(level))
-            .then(Samples.register("a3", "n3", jobs));
+    Scenario scenario = Scenario.bootstrapped(level).then(Samples.register("a3", "n3", jobs));
     Placement place = new Placement(new AgentId("a3"), new Incarnation(3));
     for (int job = 1; job <= jobs; job++) {
       scenario

@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
@@ -30,6 +29,7 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.protocol.FormatLevel;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -44,8 +44,7 @@ class RegionRestartTest {
   private static final Placement OTHER = new Placement(new AgentId("a2"), new Incarnation(2));
 
   private static Scenario running(int level) {
-    return Scenario.bootstrapped()
-        .then(new MemberEvent.FormatRaised(level))
+    return Scenario.bootstrapped(level)
         .then(new JobEvent.SubmitJob("submit-1", JOB))
         .then(start(1, 0, 0, 4, Scenario.PLACE))
         .allRunning(1)
@@ -97,7 +96,6 @@ class RegionRestartTest {
             false);
     Scenario isNew =
         Scenario.bootstrapped()
-            .then(new MemberEvent.FormatRaised(5))
             .then(new JobEvent.SubmitJob("submit-1", JOB))
             .then(start(1, 0, 0, 4, Scenario.PLACE));
     ClusterState before = isNew.state();
@@ -107,9 +105,10 @@ class RegionRestartTest {
     Walk.checkRoundTrip(isNew.state());
     assertEquals(JobStatus.DEPLOYING, before.job(new JobId(1)).status());
 
-    Scenario older = Scenario.deploying(JOB).then(incurable);
+    Scenario older =
+        Scenario.submitted(4, JOB).then(Samples.start(1, 0, 0, 4, Scenario.PLACE)).then(incurable);
     assertEquals(JobStatus.RESTARTING, older.job().status(), "some member does not know it");
-    Scenario proven = running(5).then(incurable);
+    Scenario proven = running(FormatLevel.NEWEST).then(incurable);
     assertEquals(JobStatus.RESTARTING, proven.job().status(), "it has worked before");
   }
 
@@ -134,10 +133,10 @@ class RegionRestartTest {
 
   @Test
   void theOtherRegionGoesOnWithItsOwnAttempt() {
-    Scenario s = running(5).then(status(1, 1, 0, TaskPhase.FAILED, 0));
+    Scenario s = running(FormatLevel.NEWEST).then(status(1, 1, 0, TaskPhase.FAILED, 0));
     assertEquals(JobStatus.RESTARTING, s.job().status());
     assertEquals(2, s.job().attempt().running());
-    assertEquals(2, Slots.used(s.state()).get(new AgentId("a1")));
+    assertEquals(1, Slots.used(s.state()).get(new AgentId("a1")), "one chain runs");
     Walk.checkRoundTrip(s.state());
 
     s.passing(60_000).then(startAt(OTHER, OTHER, OTHER, OTHER));
@@ -164,7 +163,7 @@ class RegionRestartTest {
   @Test
   void aLostAgentStopsOnlyTheRegionsThatItHosts() {
     Scenario s =
-        running(5)
+        running(FormatLevel.NEWEST)
             .then(status(1, 1, 0, TaskPhase.FAILED, 0))
             .passing(60_000)
             .then(startAt(OTHER, Scenario.PLACE, OTHER, Scenario.PLACE))
@@ -182,12 +181,12 @@ class RegionRestartTest {
 
   @Test
   void whatConcernsTheWholeJobEndsAllRegions() {
-    Scenario failed = running(5).then(status(1, 1, 0, TaskPhase.FAILED, 0));
+    Scenario failed = running(FormatLevel.NEWEST).then(status(1, 1, 0, TaskPhase.FAILED, 0));
     assertTrue(failed.job().attempt().isPartlyDown());
     failed.then(new JobEvent.RestartJob("again", new JobId(1), "ada"));
     assertFalse(failed.job().attempt().isPartlyDown());
 
-    Scenario scaled = running(5).then(status(1, 1, 0, TaskPhase.FAILED, 0));
+    Scenario scaled = running(FormatLevel.NEWEST).then(status(1, 1, 0, TaskPhase.FAILED, 0));
     scaled.then(new JobEvent.RescaleJob("wider", new JobId(1), 3, new TreeMap<>(), "ada"));
     assertTrue(scaled.last().isAccepted(), scaled.last().toString());
     assertFalse(scaled.job().attempt().isPartlyDown());

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
@@ -134,7 +135,15 @@ class RescaleTest {
 
   @Test
   void nothingElseIsCutMeanwhile() {
-    Scenario scenario = Scenario.running(JOB).then(rescale(2));
+    assertNothingElseIsCut(
+        Scenario.running(JOB).then(rescale(2)).then(request(1, CheckpointKind.RESCALE, "")));
+    assertNothingElseIsCut(
+        Scenario.running(SinceLevel.PREPARED_RESCALES - 1, JOB).then(rescale(2)));
+    Scenario scenario = Scenario.running(JOB).then(request(1, CheckpointKind.RESCALE, ""));
+    assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("waits for no change"));
+  }
+
+  private static void assertNothingElseIsCut(Scenario scenario) {
     scenario.then(request(1, CheckpointKind.PERIODIC, ""));
     assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("being rescaled"));
     scenario.then(savepoint(1, "a", "s"));
@@ -143,8 +152,6 @@ class RescaleTest {
     assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("being rescaled already"));
     scenario.then(new JobEvent.StopJob("x", ONE, StopMode.SAVEPOINT, "", "ada"));
     assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("being rescaled"));
-    scenario = Scenario.running(JOB).then(request(1, CheckpointKind.RESCALE, ""));
-    assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("waits for no change"));
   }
 
   @Test
@@ -160,7 +167,7 @@ class RescaleTest {
   @Test
   void whatCannotBeIsRefusedAndNothingChanges() {
     Scenario scenario = Scenario.running(JOB).then(rescale(100));
-    assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("300 slots are needed, 80"));
+    assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("200 slots are needed, 80"));
     scenario.then(rescale(0, Map.of("count", 10_000), "wide"));
     refusal(scenario, Outcome.Code.INVALID);
     assertNull(scenario.job().scale().wish());
@@ -222,7 +229,7 @@ class RescaleTest {
   void withTooFewSlotsLeftTheJobGoesOnAsItWas() {
     Scenario scenario =
         Scenario.running(JOB)
-            .then(rescale(20))
+            .then(rescale(30))
             .then(
                 new AgentEvent.AgentLost(
                     new AgentId("a1"), new Incarnation(1), SalvageWait.NONE, false));

@@ -21,7 +21,9 @@ import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.protocol.FormatLevel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -30,8 +32,12 @@ class SalvageTest {
   private static final long WAIT = SalvageWait.MAX_MILLIS;
 
   private static Scenario inFlight(TaskPhase... phases) {
+    return inFlight(FormatLevel.NEWEST, phases);
+  }
+
+  private static Scenario inFlight(int level, TaskPhase... phases) {
     Scenario scenario =
-        Scenario.running(Samples.pipeline("job", 1))
+        Scenario.running(level, Samples.pipeline("job", 1))
             .completed(1, 1)
             .passing(2_500)
             .then(Samples.request(1, CheckpointKind.PERIODIC, ""));
@@ -160,8 +166,20 @@ class SalvageTest {
   }
 
   @Test
-  void theWaitIsNoLongerThanTheWorkThatIsAtStake() {
+  void theWaitIsNoLongerThanTheWorkThatIsAtStakeAndTheLeaderMayEndItEarlier() {
     Scenario scenario = allLocal().then(lost(WAIT));
+    long waits =
+        scenario.job().budget().notBeforeElapsedMillis() - scenario.state().elapsedMillis();
+    assertTrue(waits >= 2_490 && waits < 2_600, "waits " + waits + " ms");
+    assertTrue(scenario.then(Samples.abort(1, 2, AbortReason.TASK_LOST)).last().isAccepted());
+    assertEquals(JobStatus.RESTARTING, scenario.job().status());
+  }
+
+  @Test
+  void belowLevel13TheLeaderMustWaitToTheEnd() {
+    Scenario scenario =
+        inFlight(RuleLevel.SHORT_SALVAGE - 1, TaskPhase.LOCAL, TaskPhase.LOCAL, TaskPhase.LOCAL)
+            .then(lost(WAIT));
     Event giveUp = Samples.abort(1, 2, AbortReason.TASK_LOST);
     long due = scenario.job().budget().notBeforeElapsedMillis();
     long now = scenario.state().elapsedMillis();

@@ -16,6 +16,7 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.protocol.FormatLevel;
 import java.util.List;
 
 /** A cluster that a test drives event by event, in readable steps. Owned by the test's thread. */
@@ -27,27 +28,47 @@ public final class Scenario {
   private long wallMillis = 1_000_000;
   private Outcome last = Outcome.Accepted.WITHOUT_ID;
 
-  /** A cluster with agents a1 (incarnation 1) and a2 (2). */
+  /** A cluster of the newest format level, with agents a1 (incarnation 1) and a2 (2). */
   public static Scenario bootstrapped() {
+    return bootstrapped(FormatLevel.NEWEST);
+  }
+
+  /** The same at another format level. */
+  public static Scenario bootstrapped(int level) {
     return new Scenario()
         .then(new MemberEvent.Bootstrap("cluster-x"))
+        .then(new MemberEvent.FormatRaised(level))
         .then(Samples.register("a1", "n1", 40))
         .then(Samples.register("a2", "n2", 40));
   }
 
   /** Besides, job 1 of the specification is submitted. */
   public static Scenario submitted(JobSpec spec) {
-    return bootstrapped().then(new JobEvent.SubmitJob("submit-1", spec));
+    return submitted(FormatLevel.NEWEST, spec);
+  }
+
+  /** The same at another format level. */
+  public static Scenario submitted(int level, JobSpec spec) {
+    return bootstrapped(level).then(new JobEvent.SubmitJob("submit-1", spec));
   }
 
   /** Besides, its first attempt is DEPLOYING on a1. */
   public static Scenario deploying(JobSpec spec) {
-    return submitted(spec).then(Samples.start(1, 0, 0, spec.graph().taskCount(), PLACE));
+    return submitted(spec).started();
   }
 
   /** Besides, every task runs. */
   public static Scenario running(JobSpec spec) {
-    return deploying(spec).allRunning(1);
+    return running(FormatLevel.NEWEST, spec);
+  }
+
+  /** The same at another format level. */
+  public static Scenario running(int level, JobSpec spec) {
+    return submitted(level, spec).started().allRunning(1);
+  }
+
+  private Scenario started() {
+    return then(Samples.start(1, 0, 0, job().spec().graph().taskCount(), PLACE));
   }
 
   /** Every task of job 1 reports RUNNING. */
@@ -89,6 +110,9 @@ public final class Scenario {
 
   /** Applies one event. */
   public Scenario then(Event event) {
+    if (event instanceof MemberEvent.FormatRaised raised && state.hasLevel(raised.level() + 1)) {
+      throw new IllegalStateException("begin the scenario at format level " + raised.level());
+    }
     Step step = StateMachine.apply(state, new Batch(1, wallMillis, List.of(event)));
     state = step.next();
     last = step.outcomes().get(0);

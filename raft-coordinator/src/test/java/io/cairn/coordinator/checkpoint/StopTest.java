@@ -7,10 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -35,7 +33,6 @@ class StopTest {
 
   private static Scenario stopping() {
     return Scenario.running(JOB)
-        .then(new MemberEvent.FormatRaised(SinceLevel.REPEATED_STOPS))
         .completed(1, 1)
         .then(stop(StopMode.SAVEPOINT, "s"))
         .then(request(1, CheckpointKind.FINAL_SAVEPOINT, ""));

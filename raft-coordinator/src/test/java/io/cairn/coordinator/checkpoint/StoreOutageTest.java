@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.failure.RestartBudget;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -19,6 +18,7 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.protocol.FormatLevel;
 import org.junit.jupiter.api.Test;
 
 /** An outage of a store does not use up the restarts of job 1, which has three tasks. */
@@ -26,8 +26,8 @@ class StoreOutageTest {
   private static final int LONG_OUTAGE = 20;
 
   private static Scenario running(int level, long maxRestarts) {
-    return Scenario.running(Samples.spec("job", Samples.pipeline("job", 1).graph(), Samples.STRICT))
-        .then(new MemberEvent.FormatRaised(level))
+    return Scenario.running(
+            level, Samples.spec("job", Samples.pipeline("job", 1).graph(), Samples.STRICT))
         .then(settings(1, "restarts", Setting.MAX_RESTARTS, maxRestarts))
         .then(settings(1, "tolerable", Setting.TOLERABLE_FAILURES, 0));
   }
@@ -44,7 +44,7 @@ class StoreOutageTest {
 
   @Test
   void failedRestoresLengthenThePauseButLeaveTheRestartsForOtherFailures() {
-    Scenario scenario = running(RuleLevel.STORE_OUTAGES, 1);
+    Scenario scenario = running(FormatLevel.NEWEST, 1);
     for (int attempt = 1; attempt <= LONG_OUTAGE; attempt++) {
       restart(scenario.then(blamingStore(attempt, TaskPhase.FAILED, 0)), attempt);
       assertEquals(attempt, scenario.job().budget().failuresInRow());
@@ -56,7 +56,7 @@ class StoreOutageTest {
 
   @Test
   void declinedAndLateCheckpointsRestartTheJobWithoutEndingIt() {
-    Scenario scenario = running(RuleLevel.STORE_OUTAGES, 1);
+    Scenario scenario = running(FormatLevel.NEWEST, 1);
     for (int n = 1; n <= LONG_OUTAGE; n++) {
       Event timeout =
           new CheckpointEvent.AbortCheckpoint(
@@ -73,7 +73,7 @@ class StoreOutageTest {
 
   @Test
   void aToleratedFailureOfACheckpointExcusesNoLaterFailure() {
-    Scenario scenario = running(RuleLevel.STORE_OUTAGES, 1);
+    Scenario scenario = running(FormatLevel.NEWEST, 1);
     scenario.then(settings(1, "more", Setting.TOLERABLE_FAILURES, 5));
     scenario.then(request(1, CheckpointKind.PERIODIC, ""));
     scenario.then(blamingStore(1, TaskPhase.DECLINED, 1));
@@ -83,7 +83,7 @@ class StoreOutageTest {
 
   @Test
   void aJobWithoutCheckpointsForgetsItsExcusesWithItsFailures() {
-    Scenario scenario = running(RuleLevel.STORE_OUTAGES, 1);
+    Scenario scenario = running(FormatLevel.NEWEST, 1);
     scenario.then(settings(1, "off", Setting.INTERVAL_MILLIS, 0));
     for (int attempt = 1; attempt <= 3; attempt++) {
       scenario.passing(RestartBudget.FORGIVEN_AFTER_MILLIS + 10_000);
@@ -96,7 +96,7 @@ class StoreOutageTest {
 
   @Test
   void aJobThatAllowsNoRestartFails() {
-    Scenario scenario = running(RuleLevel.STORE_OUTAGES, 0);
+    Scenario scenario = running(FormatLevel.NEWEST, 0);
     scenario.then(blamingStore(1, TaskPhase.FAILED, 0));
     assertEquals(JobStatus.FAILED, scenario.job().status());
   }

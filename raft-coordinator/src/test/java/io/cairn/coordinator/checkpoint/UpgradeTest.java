@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
@@ -32,8 +31,10 @@ import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.codec.MetadataCodec;
+import io.cairn.protocol.FormatLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -159,8 +160,10 @@ class UpgradeTest {
   }
 
   @Test
-  void aSinkThatIsRemovedMustCommitTheCutItself() {
-    Scenario scenario = cut(preparing(WITHOUT_SINK, "count", "write"));
+  void belowLevel14ASinkThatIsRemovedMustCommitTheCutItself() {
+    Event upgrade = Samples.upgrade(1, "up", WITHOUT_SINK, "count", "write");
+    Scenario scenario =
+        cut(Scenario.running(RuleLevel.SAFE_CHANGES - 1, OLD).completed(1, 1).then(upgrade));
     assertFalse(scenario.passing(19_000).then(OVERDUE).last().isAccepted());
 
     assertRolledBack(
@@ -277,7 +280,7 @@ class UpgradeTest {
   @Test
   void oneRefusalNamesAllRemovedOperatorsWithTheirFlags() {
     assertRefused(
-        Scenario.running(OLD).then(new MemberEvent.FormatRaised(13)),
+        Scenario.running(OLD),
         Samples.upgrade(1, "a", WITHOUT_SINK),
         "--drop-state count --drop-state write");
   }
@@ -314,15 +317,18 @@ class UpgradeTest {
 
   @Test
   void aCheckpointWithInFlightRecordsServesAsTheCutOnlyIfTheOldVersionKeepsFailing() {
-    Scenario scenario = fail(withInFlightRecords()).then(Samples.upgrade(1, "up", NEW));
+    Scenario scenario =
+        fail(withInFlightRecords(FormatLevel.NEWEST)).then(Samples.upgrade(1, "up", NEW));
     assertEquals(OLD, start(scenario).job().spec());
 
     assertEquals(NEW, fail(scenario).job().spec());
   }
 
   @Test
-  void inFlightRecordsOfADroppedOperatorAreNeverLost() {
-    Scenario scenario = fail(withInFlightRecords()).then(Samples.upgrade(1, "up", NEW, "count"));
+  void belowLevel14InFlightRecordsOfADroppedOperatorAreNeverLost() {
+    Scenario scenario =
+        fail(withInFlightRecords(RuleLevel.SAFE_CHANGES - 1))
+            .then(Samples.upgrade(1, "up", NEW, "count"));
     for (int restart = 0; restart < 3; restart++) {
       fail(start(scenario));
     }
@@ -334,10 +340,10 @@ class UpgradeTest {
     assertEquals(JobStatus.FAILED, scenario.job().status());
   }
 
-  private static Scenario withInFlightRecords() {
+  private static Scenario withInFlightRecords(int level) {
     SnapshotHandle handle = SnapshotHandle.inline(new byte[] {1}, 1);
     SnapshotStats stats = SnapshotStats.of(0, 0, 0, 0, 9, 0);
-    return Scenario.running(OLD)
+    return Scenario.running(level, OLD)
         .then(Samples.request(1, CheckpointKind.PERIODIC, ""))
         .then(
             new CheckpointEvent.CheckpointComplete(
@@ -347,10 +353,10 @@ class UpgradeTest {
   }
 
   @Test
-  void theLibrariesOfTheOldVersionAreUsedUntilItsCheckpointsAreDeleted() {
+  void belowLevel13TheLibrariesOfTheOldVersionAreUsedUntilItsCheckpointsAreDeleted() {
     Library library = new Library("a".repeat(64), 0, "a.jar");
     Scenario scenario =
-        Scenario.running(OLD.withLibraries(List.of(library)))
+        Scenario.running(RuleLevel.ROLLBACK - 1, OLD.withLibraries(List.of(library)))
             .completed(1, 1)
             .then(Samples.upgrade(1, "up", NEW));
     switched(cut(scenario)).completed(2, 3).completed(2, 4);

@@ -3,7 +3,6 @@ package io.cairn.coordinator.checkpoint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -27,8 +26,7 @@ abstract class VersionsFixture {
   static final JobSpec OLD = retaining(Samples.pipeline("job", 1));
   static final JobSpec NEW = Samples.withJar(OLD, '2');
 
-  final Scenario scenario =
-      Scenario.running(OLD).then(new MemberEvent.FormatRaised(RuleLevel.ROLLBACK));
+  final Scenario scenario = Scenario.running(RuleLevel.ROLLBACK, OLD);
   int requests;
 
   static JobSpec retaining(JobSpec spec) {

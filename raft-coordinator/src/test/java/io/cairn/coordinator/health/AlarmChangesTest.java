@@ -7,17 +7,14 @@ import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.checkpoint.Scenario;
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.Batch;
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class AlarmChangesTest {
   private static final List<Alarm> SICK =
       List.of(Alarm.warning(AlarmKind.AGENT_SICK, "a1", "is sick").because("its disk fails"));
-  private final Scenario cluster =
-      Scenario.bootstrapped().then(new MemberEvent.FormatRaised(RuleLevel.TIMELINE));
+  private final Scenario cluster = Scenario.bootstrapped();
   private ClusterState state = cluster.state();
 
   private void look(AlarmChanges leader, List<Alarm> alarms, long... seconds) {

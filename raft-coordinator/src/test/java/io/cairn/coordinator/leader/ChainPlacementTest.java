@@ -25,8 +25,7 @@ final class ChainPlacementTest {
 
   /** The job has one chain of a source and a sink for each unit of parallelism. */
   private static Scenario submitted(int level, int agents, int parallelism) {
-    Scenario s = Scenario.withAgents(agents);
-    s.apply(new MemberEvent.FormatRaised(level));
+    Scenario s = Scenario.atLevel(level, agents);
     s.apply(new JobEvent.SubmitJob("r1", Samples.apart("job", parallelism)));
     return s;
   }

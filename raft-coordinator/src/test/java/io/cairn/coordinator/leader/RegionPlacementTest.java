@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Placement;
@@ -20,7 +19,6 @@ final class RegionPlacementTest {
   /** read/0 and write/0 are on one agent, the other two on the other. */
   private static Scenario running() {
     Scenario s = Scenario.withAgents(2);
-    s.apply(new MemberEvent.FormatRaised(5));
     s.apply(new JobEvent.SubmitJob("r1", Samples.apart("job", 2)));
     s.start();
     s.phase(TaskPhase.RUNNING, 0, 1, 2, 3);

@@ -94,10 +94,16 @@ public final class Scenario {
     return new JobSettings(interval, timeout, 0, 1, 3, 1_000);
   }
 
+  /** Returns a cluster of the newest format level. */
   static Scenario withAgents(int count) {
+    return atLevel(FormatLevel.NEWEST, count);
+  }
+
+  static Scenario atLevel(int level, int agents) {
     Scenario scenario = new Scenario();
     scenario.apply(new MemberEvent.Bootstrap("cluster-1"));
-    for (int i = 1; i <= count; i++) {
+    scenario.apply(new MemberEvent.FormatRaised(level));
+    for (int i = 1; i <= agents; i++) {
       scenario.register("a" + i, 4);
     }
     return scenario;
@@ -121,7 +127,6 @@ public final class Scenario {
    */
   static Scenario withState(long sinkBytes, String... zones) {
     Scenario scenario = withAgents(0);
-    scenario.apply(new MemberEvent.FormatRaised(FormatLevel.NEWEST));
     scenario.sinkBytes = sinkBytes;
     scenario.join("a1", 4, zones[0]);
     scenario.join("a2", 4, zones[1]);
@@ -371,6 +376,9 @@ public final class Scenario {
   }
 
   public Outcome apply(Event event) {
+    if (event instanceof MemberEvent.FormatRaised raised && state.hasLevel(raised.level() + 1)) {
+      throw new IllegalStateException("begin the scenario at format level " + raised.level());
+    }
     Step step = StateMachine.apply(state, new Batch(0, 0, List.of(event)));
     state = step.next();
     return step.outcomes().get(0);

@@ -44,7 +44,7 @@ final class SuspectsTest {
 
   private long seconds;
   private final AgentKills kills = new AgentKills(() -> Duration.ofSeconds(seconds).toNanos());
-  private final Scenario scenario = Scenario.withAgents(0);
+  private final Scenario scenario = Scenario.atLevel(RuleLevel.AGENT_KILLS, 0);
   private final TreeMap<String, Long> downSince = new TreeMap<>();
   private int slots;
   private int lost;

@@ -15,7 +15,6 @@ import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
-import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.leader.Scenario;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,7 +50,6 @@ class ProbeMessagesTest {
     Scenario cluster = Scenario.running();
     AgentId sick = new AgentId("a1");
     AgentId other = new AgentId("a2");
-    cluster.apply(new MemberEvent.FormatRaised(RuleLevel.EXCLUSIONS));
     cluster.apply(new HealthEvent.AgentExcluded(sick, 0, Symptom.STORE, ""));
     assertTrue(ProbeMessages.isSpared(sick, cluster.state));
     assertFalse(ProbeMessages.isSpared(other, cluster.state));

@@ -22,6 +22,7 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.replication.Term;
+import io.cairn.protocol.FormatLevel;
 import io.cairn.protocol.v1.Deploy;
 import java.util.List;
 import java.util.Objects;
@@ -35,10 +36,9 @@ class TaskRestoresTest {
   /** Job 2 goes on from what job 1 has left, without one of its states. */
   private static Scenario newVersion(int level) {
     Scenario scenario =
-        Scenario.running(JOB)
+        Scenario.running(level, JOB)
             .completed(1, 1)
             .then(new JobEvent.StopJob("stop", new JobId(1), StopMode.CANCEL))
-            .then(new MemberEvent.FormatRaised(level))
             .then(
                 new JobEvent.SubmitJob(
                     "second",
@@ -78,7 +78,7 @@ class TaskRestoresTest {
 
   @Test
   void theFirstAttemptsMustDeclareWhatIsNotDropped() {
-    Scenario scenario = newVersion(6);
+    Scenario scenario = newVersion(FormatLevel.NEWEST);
     assertTrue(told(scenario).getNewCode());
     assertEquals(List.of("count/sum"), told(scenario).getDroppedStatesList());
     assertEquals(JobStatus.FAILED, second(scenario.then(failed(2))).status());
@@ -86,7 +86,7 @@ class TaskRestoresTest {
 
   @Test
   void codeThatHasRunIsNeverAskedAgainButDropsTheSame() {
-    Scenario scenario = newVersion(6);
+    Scenario scenario = newVersion(FormatLevel.NEWEST);
     for (int task = 0; task < TASKS; task++) {
       scenario.then(status(2, 2, task, TaskPhase.RUNNING, 0));
     }
