@@ -28,6 +28,8 @@
     <module>libraries/state-reader</module>
     <module>libraries/admin-api</module>
     <module>libraries/dashboard</module>
+    <module>raft-coordinator/checkpoint-protocol</module>
+    <module>raft-coordinator/protocol-checker</module>
     <module>raft-coordinator</module>
     <module>task-agent</module>
     <module>testing</module>
@@ -248,6 +250,16 @@
       <dependency>
         <groupId>io.cairn</groupId>
         <artifactId>cairn-test-servers</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.cairn</groupId>
+        <artifactId>cairn-checkpoint-protocol</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.cairn</groupId>
+        <artifactId>cairn-protocol-checker</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

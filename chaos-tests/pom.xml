@@ -65,6 +65,11 @@
       <artifactId>postgresql</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.cairn</groupId>
+      <artifactId>cairn-protocol-checker</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- For what is done once, before all tests: SharedClasses. -->
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>

@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Test;
  */
 class ArchitectureTest {
 
-  private static final String[] PURE = {"io.cairn.coordinator.checkpoint.."};
+  private static final String PROTOCOL = "io.cairn.coordinator.protocol";
+  private static final String[] PURE = {PROTOCOL + "..", "io.cairn.coordinator.checkpoint.."};
 
   private static final String PARTS_OF_THE_STATE_STORE = "io.cairn.storage.state.*..";
   private static JavaClasses cairn;
@@ -53,6 +54,7 @@ class ArchitectureTest {
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
+                PROTOCOL + "..",
                 "io.cairn.coordinator.checkpoint..",
                 "java.lang..",
                 "java.util..",
@@ -83,6 +85,12 @@ class ArchitectureTest {
             .orShould()
             .callMethod(java.util.UUID.class, "randomUUID"),
         "put the value into the event, where the leader measured or drew it");
+  }
+
+  @Test
+  void onlyTheProtocolChangesACheckpoint() {
+    check(StateMachineRules.onlyTheProtocolMakesItsState(), "give the protocol a Command");
+    check(StateMachineRules.oneClassGivesAJobItsCheckpoints(), "go through ProtocolSteps");
   }
 
   @Test

@@ -50,7 +50,7 @@ class PlantedProcessBugsIT {
   @Test
   void aFileThatIsDeletedOneCheckpointEarlyIsCaught() throws Exception {
     mustBeCaught(
-        COORDINATOR + "checkpoint.state.JobFiles",
+        COORDINATOR + "protocol.JobFiles",
         MemberSubstitution.relaxed()
             .method(named("getOrDefault"))
             .replaceWith(Wrong.class.getMethod("one", Object.class, Object.class, Object.class))

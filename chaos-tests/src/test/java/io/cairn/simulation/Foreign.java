@@ -6,10 +6,10 @@ import io.cairn.coordinator.checkpoint.member.CounterFloors;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.value.Attempt;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.codec.RecordCodec;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.protocol.v1.SnapshotHandle;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.IOException;
@@ -41,7 +41,7 @@ final class Foreign {
   static void checkFloors(JobState job) {
     Violation.unless(
         job.id().value() > FLOORS.job()
-            && job.counters().lastCheckpoint().compareTo(CHECKPOINT) >= 0
+            && job.lastCheckpoint().compareTo(CHECKPOINT) >= 0
             && job.attemptNumber().value() >= ATTEMPT.value(),
         "%s may be taken for a job of the other cluster",
         job.id());
@@ -51,7 +51,7 @@ final class Foreign {
   JobEvent.RestoreJob restore(String request, JobSpec spec, Graph graph) {
     Position from = new Position(10, 20);
     Position to = new Position(30, 40);
-    List<io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle> handles = new ArrayList<>();
+    List<io.cairn.coordinator.protocol.snapshot.SnapshotHandle> handles = new ArrayList<>();
     for (int task = 0; task < graph.tasks(); task++) {
       cuts.taken(JOB, CHECKPOINT.value(), graph.operator(task), graph.instance(task), to);
       byte[] transactions = new byte[0];
@@ -67,7 +67,7 @@ final class Foreign {
           new Position.State(to, Position.START, false, new byte[0], transactions).encode();
       handles.add(
           RecordCodec.decode(
-              io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle.class, file(state)));
+              io.cairn.coordinator.protocol.snapshot.SnapshotHandle.class, file(state)));
     }
     return new JobEvent.RestoreJob(
         request,

@@ -9,8 +9,8 @@ import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.simulation.Ailments.Ailment;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -147,14 +147,14 @@ final class GrayDrill {
 
   private void recovers(int seconds) {
     long deadline = world.micros() + seconds * SECOND;
-    CheckpointId last = job().counters().lastCheckpoint();
+    CheckpointId last = job().lastCheckpoint();
     while (!avoidsVictims() || job().newestCompleted().compareTo(last) <= 0) {
       Violation.unless(
           world.micros() < deadline,
           "the cluster has not gone around %s within %d s",
           victims,
           seconds);
-      last = avoidsVictims() ? last : job().counters().lastCheckpoint();
+      last = avoidsVictims() ? last : job().lastCheckpoint();
       step();
     }
   }

@@ -1,6 +1,6 @@
 package io.cairn.simulation;
 
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.GroupChangeException;
 import io.cairn.coordinator.replication.MembershipChanges.Order;

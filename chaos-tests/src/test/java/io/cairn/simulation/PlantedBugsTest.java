@@ -14,22 +14,24 @@ import io.cairn.agent.task.exchange.CutTooEarly;
 import io.cairn.agent.task.exchange.OutputPort;
 import io.cairn.coordinator.checkpoint.DrainedInVain;
 import io.cairn.coordinator.checkpoint.FloorsForgotten;
-import io.cairn.coordinator.checkpoint.LastAckAfterTimeout;
 import io.cairn.coordinator.checkpoint.PaceTooSlow;
 import io.cairn.coordinator.checkpoint.RegionForgotten;
 import io.cairn.coordinator.checkpoint.RestoreWhatWasExpected;
 import io.cairn.coordinator.checkpoint.SalvageNothing;
-import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.value.Attempt;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.codec.HistoryLost;
 import io.cairn.coordinator.leader.PublishAborted;
 import io.cairn.coordinator.leader.PublishTooEarly;
 import io.cairn.coordinator.leader.files.MetadataFiles;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.JobCheckpoints;
+import io.cairn.coordinator.protocol.LastAckAfterTimeout;
+import io.cairn.coordinator.protocol.TaskAttempts;
+import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.replication.node.ReadAtOnce;
 import io.cairn.coordinator.session.ConfirmTooEarly;
 import java.lang.reflect.Method;
@@ -85,10 +87,10 @@ class PlantedBugsTest {
   void anAckThatIsNotDeduplicated() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
-        "is COMMITTING without task",
+        "invariant 2",
         Map.of(
-            COORDINATOR + "checkpoint.rules.AckRules",
-            MemberSubstitution.relaxed().method(named("isAcked")).stub().on(named("isKnown"))));
+            COORDINATOR + "protocol.Acknowledge$Collector",
+            MemberSubstitution.relaxed().method(named("isAcked")).stub().on(named("take"))));
   }
 
   @Test
@@ -122,7 +124,7 @@ class PlantedBugsTest {
         Walk.CLUSTER,
         "is condemned and needed",
         Map.of(
-            COORDINATOR + "checkpoint.state.JobFiles",
+            COORDINATOR + "protocol.JobFiles",
             MemberSubstitution.relaxed()
                 .method(named("getOrDefault"))
                 .replaceWith(wrong("one", Object.class, Object.class, Object.class))
@@ -175,15 +177,19 @@ class PlantedBugsTest {
 
   @Test
   void anAbortThatIsDecidedAfterTheCompletion() throws Exception {
+    AsmVisitorWrapper bug =
+        MemberSubstitution.relaxed()
+            .method(named("isUnfinished"))
+            .replaceWith(wrong("yes", Object.class))
+            .on(any());
     planted.mustBeFound(
         Walk.CLUSTER,
         "COMPLETED to ABORTED",
         Map.of(
             COORDINATOR + "checkpoint.rules.AbortRules",
-            MemberSubstitution.relaxed()
-                .method(named("isUnfinished"))
-                .replaceWith(wrong("yes", Object.class))
-                .on(named("abort"))));
+            bug,
+            COORDINATOR + "protocol.Decision$Abort",
+            bug));
   }
 
   @Test
@@ -192,12 +198,16 @@ class PlantedBugsTest {
         Walk.CLUSTER,
         "DISCARDED to COMMITTING",
         Map.of(
-            COORDINATOR + "checkpoint.rules.AckRules",
+            COORDINATOR + "protocol.Acknowledge$Collector",
             MemberSubstitution.relaxed()
-                .method(named("foreign"))
+                .method(named("fence"))
                 .replaceWith(
                     LastAckAfterTimeout.class.getMethod(
-                        "foreign", CheckpointState.class, Attempt.class, int.class))
+                        "fence",
+                        CheckpointState.class,
+                        Attempt.class,
+                        int.class,
+                        TaskAttempts.class))
                 .on(named("take"))));
   }
 
@@ -219,13 +229,13 @@ class PlantedBugsTest {
         Map.of(
             COORDINATOR + "leader.AttemptDuties",
             MemberSubstitution.relaxed().method(named("isCommitting")).stub().on(named("plan")),
+            COORDINATOR + "protocol.Decision$BeginAttempt",
+            MemberSubstitution.relaxed()
+                .method(named("equals").and(isDeclaredBy(CheckpointId.class)))
+                .replaceWith(wrong("equal", Object.class, Object.class))
+                .on(named("step")),
             COORDINATOR + "checkpoint.rules.AttemptRules",
-            new AsmVisitorWrapper.Compound(
-                MemberSubstitution.relaxed()
-                    .method(named("equals").and(isDeclaredBy(CheckpointId.class)))
-                    .replaceWith(wrong("equal", Object.class, Object.class))
-                    .on(named("refuse")),
-                Advice.to(RestoreWhatWasExpected.class).on(named("start")))));
+            Advice.to(RestoreWhatWasExpected.class).on(named("start"))));
   }
 
   @Test
@@ -244,11 +254,11 @@ class PlantedBugsTest {
         Walk.CLUSTER,
         "is to be salvaged, and task",
         Map.of(
-            COORDINATOR + "checkpoint.rules.SalvageRules",
+            COORDINATOR + "protocol.Taking$Salvage",
             MemberSubstitution.relaxed()
-                .method(named("obstacle"))
-                .stub()
-                .on(named("failAttempt"))));
+                .method(named("isEmpty"))
+                .replaceWith(wrong("yes", Object.class))
+                .on(named("step"))));
   }
 
   @Test
@@ -275,7 +285,6 @@ class PlantedBugsTest {
         "it is SALVAGING",
         Map.of(
             COORDINATOR + "checkpoint.rules.AbortRules", bug,
-            COORDINATOR + "checkpoint.rules.CheckpointRules", bug,
             COORDINATOR + "checkpoint.rules.CompletionRules", bug));
   }
 
@@ -285,10 +294,10 @@ class PlantedBugsTest {
         Walk.CLUSTER,
         "is lost by",
         Map.of(
-            COORDINATOR + "checkpoint.rules.Retention",
+            COORDINATOR + "protocol.Retention",
             MemberSubstitution.relaxed()
-                .method(named("retained").and(isDeclaredBy(JobState.class)))
-                .replaceWith(JobState.class.getMethod("completed"))
+                .method(named("retained").and(isDeclaredBy(JobCheckpoints.class)))
+                .replaceWith(JobCheckpoints.class.getMethod("completed"))
                 .on(named("surplus"))));
   }
 
@@ -296,13 +305,13 @@ class PlantedBugsTest {
   void aSavepointUpToWhichSinksCommit() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
-        "which is not completed",
+        "after the SAVEPOINT checkpoint",
         Map.of(
-            COORDINATOR + "checkpoint.rules.CompletionRules",
+            COORDINATOR + "protocol.Decision$Complete",
             MemberSubstitution.relaxed()
                 .method(named("isProgress"))
                 .replaceWith(wrong("yes", Object.class))
-                .on(named("durable"))));
+                .on(named("step"))));
   }
 
   @Test

@@ -2,10 +2,10 @@ package io.cairn.simulation;
 
 import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 
 /**
  * What the tables of docs/internals/state-machines.md say on attempts and policies, counted and
@@ -32,8 +32,8 @@ final class PolicyMoves {
   }
 
   private static void request(World world, JobState old, JobState job) {
-    CheckpointId id = job.counters().lastCheckpoint();
-    if (id.equals(old.counters().lastCheckpoint()) || Rollbacks.hasSkippedIds(job)) {
+    CheckpointId id = job.lastCheckpoint();
+    if (id.equals(old.lastCheckpoint()) || Rollbacks.hasSkippedIds(job)) {
       return;
     }
     CheckpointState requested = job.checkpoint(id);

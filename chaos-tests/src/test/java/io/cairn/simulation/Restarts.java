@@ -4,16 +4,16 @@ import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotPhase;
-import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.snapshot.SnapshotPhase;
+import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 
 /**
  * Why attempts end and checkpoints are aborted. Where only coordinators fail, people may end the
@@ -109,7 +109,7 @@ final class Restarts {
     boolean cutIsWithdrawn =
         event instanceof VersionEvent.UpgradeWithdrawn
             && !Rollbacks.hasSkippedIds(job)
-            && job.existing(job.counters().lastCheckpoint()).kind() == CheckpointKind.UPGRADE;
+            && job.existing(job.lastCheckpoint()).kind() == CheckpointKind.UPGRADE;
     boolean byPeople =
         switch (aborted.abort()) {
           case JOB_ENDED -> true;

@@ -3,11 +3,11 @@ package io.cairn.simulation;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.protocol.CheckpointState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +91,7 @@ final class RestoredLog {
       CheckpointState newest = job.checkpoint(job.newestCompleted());
       if (newest != null
           && cluster.ledger().stored().isPublished(job, newest)
-          && (old == null || newest.id().compareTo(old.counters().lastCheckpoint()) > 0)) {
+          && (old == null || newest.id().compareTo(old.lastCheckpoint()) > 0)) {
         return true;
       }
     }
@@ -169,7 +169,7 @@ final class RestoredLog {
           was.id(),
           was.newestCompleted());
       Violation.unless(
-          job.counters().lastCheckpoint().compareTo(was.counters().lastCheckpoint()) >= 0
+          job.lastCheckpoint().compareTo(was.lastCheckpoint()) >= 0
               && job.attemptNumber().compareTo(was.attemptNumber()) >= 0,
           "ids of %s would be used again",
           was.id());

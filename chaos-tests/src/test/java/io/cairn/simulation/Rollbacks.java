@@ -12,9 +12,9 @@ import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
 import io.cairn.coordinator.checkpoint.state.VersionHistory;
 import io.cairn.coordinator.checkpoint.state.VersionStep;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -67,7 +67,7 @@ final class Rollbacks {
   static boolean hasSkippedIds(JobState job) {
     return job.versions().upgrade() != null
         && job.versions().upgrade().toCut() != null
-        && job.checkpoint(job.counters().lastCheckpoint()) == null;
+        && job.checkpoint(job.lastCheckpoint()) == null;
   }
 
   /** Gives a command every few hundred milliseconds, until the faults cease. */

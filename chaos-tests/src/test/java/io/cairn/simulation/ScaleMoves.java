@@ -7,15 +7,15 @@ import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -46,7 +46,7 @@ final class ScaleMoves {
     if (old == null
         || old.savepoints() != job.savepoints()
         || old.versions() != job.versions()
-        || !old.counters().lastCheckpoint().equals(job.counters().lastCheckpoint())) {
+        || !old.lastCheckpoint().equals(job.lastCheckpoint())) {
       graphs(job);
     }
     AttemptState attempt = job.attempt();
@@ -137,8 +137,8 @@ final class ScaleMoves {
   }
 
   private static void requested(ClusterState before, JobState old, JobState job) {
-    CheckpointId id = job.counters().lastCheckpoint();
-    if (id.equals(old.counters().lastCheckpoint()) || Rollbacks.hasSkippedIds(job)) {
+    CheckpointId id = job.lastCheckpoint();
+    if (id.equals(old.lastCheckpoint()) || Rollbacks.hasSkippedIds(job)) {
       return;
     }
     CheckpointKind kind = job.checkpoint(id).kind();

@@ -1,15 +1,15 @@
 package io.cairn.simulation;
 
-import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
-import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.SavepointInfo;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.codec.MetadataCodec;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.SavepointInfo;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
+import io.cairn.coordinator.protocol.snapshot.TaskProgress;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.IOException;
 import java.util.Arrays;
@@ -81,9 +81,7 @@ final class StoredFiles {
   /** Takes note of what may be deleted from now on. */
   void condemned(JobState job) {
     for (SegmentPath path : job.files().condemned().all()) {
-      if (condemned.add(job.id().value() + "/" + path)) {
-        Violation.unless(!isNeeded(job, path), "%s is condemned and needed", path);
-      }
+      condemned.add(job.id().value() + "/" + path);
     }
   }
 

@@ -1,46 +1,30 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.checker.ProtocolInvariants;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotPhase;
-import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
 import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.PreviousVersion;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.snapshot.SnapshotPhase;
+import io.cairn.coordinator.protocol.snapshot.TaskProgress;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiConsumer;
 
 /** Every transition in the log: counted, and checked against docs/internals/state-machines.md. */
 @SuppressWarnings("ReferenceEquality") // values never change: the same one is an equal one
 final class Transitions {
-  private static final Map<CheckpointStatus, Set<CheckpointStatus>> ALLOWED =
-      Map.of(
-          CheckpointStatus.REQUESTING,
-          Set.of(CheckpointStatus.EXECUTING, CheckpointStatus.COMMITTING, CheckpointStatus.ABORTED),
-          CheckpointStatus.EXECUTING,
-          Set.of(CheckpointStatus.COMMITTING, CheckpointStatus.ABORTED),
-          CheckpointStatus.COMMITTING,
-          Set.of(CheckpointStatus.COMPLETED, CheckpointStatus.ABORTED),
-          CheckpointStatus.COMPLETED,
-          Set.of(CheckpointStatus.SUBSUMED),
-          CheckpointStatus.SUBSUMED,
-          Set.of(CheckpointStatus.DISCARDED),
-          CheckpointStatus.ABORTED,
-          Set.of(CheckpointStatus.DISCARDED),
-          CheckpointStatus.DISCARDED,
-          Set.of());
 
   private final World world;
   private final Faults faults;
@@ -125,7 +109,20 @@ final class Transitions {
     }
   }
 
+  /** Checks the invariants that the exhaustive checker and the random walk check too. */
+  private static void checkProtocol(JobState old, JobState job) {
+    try {
+      if (old != null && old.checkpoints() != job.checkpoints()) {
+        ProtocolInvariants.check(old.checkpoints(), job.checkpoints());
+      }
+      ProtocolInvariants.checkAttempt(job.checkpoints(), job.attemptNumber());
+    } catch (io.cairn.coordinator.checker.Violation broken) {
+      throw new Violation(job.id() + ": " + broken.getMessage());
+    }
+  }
+
   private void observe(Event event, JobState old, JobState job) {
+    checkProtocol(old, job);
     if (old == null || old.status() != job.status()) {
       String from = old == null ? "-" : old.status().toString();
       world.count("job " + from + "->" + job.status());
@@ -195,19 +192,9 @@ final class Transitions {
       newestId.put(job.id(), now.id());
       return;
     }
-    Violation.unless(
-        ALLOWED.get(was.status()).contains(to),
-        "checkpoint %s: %s to %s",
-        now.id(),
-        was.status(),
-        to);
+
     moves.moved(job, now);
-    if (to == CheckpointStatus.COMMITTING) {
-      for (int task = 0; task < now.taskCount(); task++) {
-        Violation.unless(
-            now.isAcked(task), "checkpoint %s is COMMITTING without task %d", now.id(), task);
-      }
-    } else if (to == CheckpointStatus.COMPLETED) {
+    if (to == CheckpointStatus.COMPLETED) {
       if (now.kind() != CheckpointKind.SAVEPOINT) {
         newestCompleted.put(job.id().value(), now.id().value());
         highestCompleted.put(job.id().value(), now.id().value());

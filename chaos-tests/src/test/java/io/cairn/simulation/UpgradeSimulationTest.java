@@ -6,7 +6,6 @@ import static net.bytebuddy.matcher.ElementMatchers.named;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.CutReturn;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
@@ -16,7 +15,8 @@ import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
 import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.cairn.simulation;
 
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.protocol.CheckpointState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

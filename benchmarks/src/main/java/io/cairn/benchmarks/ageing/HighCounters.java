@@ -1,10 +1,10 @@
 package io.cairn.benchmarks.ageing;
 
 import io.cairn.agent.snapshot.Directories;
-import io.cairn.coordinator.checkpoint.value.Attempt;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.codec.StoredMetadata;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.localcluster.JobHandle;
 import java.io.IOException;
 import java.net.URI;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.cli.hdfs.HdfsPair;
 import io.cairn.cli.hdfs.HdfsProcesses;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
 import io.cairn.storage.snapshot.SegmentUploader;

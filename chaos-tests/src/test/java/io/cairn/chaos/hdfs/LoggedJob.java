@@ -13,25 +13,25 @@ import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
-import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
-import io.cairn.coordinator.checkpoint.state.AbortCause;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.Attempt;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
+import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.replication.AppliedListener;
 import io.cairn.coordinator.replication.Leadership;
 import io.cairn.coordinator.replication.LeadershipListener;
@@ -95,7 +95,7 @@ final class LoggedJob implements ReplicatedState {
   /** Requests a checkpoint. */
   CheckpointId request() {
     accepted(new CheckpointEvent.CheckpointRequest(JOB, CheckpointKind.PERIODIC, ""));
-    return job().counters().lastCheckpoint();
+    return job().lastCheckpoint();
   }
 
   void acknowledge(CheckpointId id, int task, StoredSnapshot stored) {
@@ -141,7 +141,7 @@ final class LoggedJob implements ReplicatedState {
         stored.indexCrc32c(),
         stored.segments().stream().map(SegmentPath::new).toList(),
         stored.stateBytes(),
-        io.cairn.coordinator.checkpoint.value.InlineBytes.EMPTY);
+        io.cairn.coordinator.protocol.value.InlineBytes.EMPTY);
   }
 
   @Override

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.agent.snapshot.Directories;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.leader.files.MetadataFiles;
 import io.cairn.coordinator.leader.files.OrphanPlan;
 import io.cairn.coordinator.leader.files.OrphanSweep;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.LocalSnapshot;

@@ -5,11 +5,8 @@ import io.cairn.coordinator.checkpoint.rules.OldLogRules;
 import io.cairn.coordinator.checkpoint.rules.SlotShares;
 import io.cairn.coordinator.checkpoint.rules.SlotShortage;
 import io.cairn.coordinator.checkpoint.rules.Slots;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Drain;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -19,7 +16,10 @@ import io.cairn.coordinator.checkpoint.state.PreviousVersion;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
 import io.cairn.coordinator.checkpoint.state.VersionHistory;
-import io.cairn.coordinator.checkpoint.value.Attempt;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.snapshot.SegmentSet;
+import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.process.Advice;
 import io.cairn.process.HostPort;
 import io.cairn.process.PrivateText;
@@ -267,7 +267,7 @@ public final class StateAlarms {
     long newest = job.attemptNumber().value();
     long oldest = newest;
     Set<Attempt> moved = new HashSet<>();
-    for (CheckpointState checkpoint : job.checkpoints().descendingValues()) {
+    for (CheckpointState checkpoint : job.checkpoints().all().descendingValues()) {
       if (ages.since(checkpoint.requestedElapsedMillis()) > RECENT_MILLIS
           || newest - checkpoint.attempt().value() >= OldLogRules.ATTEMPT_GAP) {
         break;

@@ -1,20 +1,20 @@
 package io.cairn.coordinator.codec;
 
 import io.cairn.coordinator.checkpoint.graph.RegionAttempts;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
-import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
-import io.cairn.coordinator.checkpoint.snapshot.TaskRows;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.AttemptStateEdit;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.CheckpointStateEdit;
-import io.cairn.coordinator.checkpoint.state.Checkpoints;
-import io.cairn.coordinator.checkpoint.state.JobFiles;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStateEdit;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
-import io.cairn.coordinator.checkpoint.value.HashedMap;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.JobCheckpoints;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.snapshot.SegmentSet;
+import io.cairn.coordinator.protocol.snapshot.TaskProgress;
+import io.cairn.coordinator.protocol.snapshot.TaskRows;
+import io.cairn.coordinator.protocol.value.HashedMap;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +25,7 @@ final class JobAssembly {
   private final JobState job;
   private @Nullable AttemptState attempt;
   private HashedMap<Integer, AttemptTask> tasks = HashedMap.empty();
-  private Checkpoints checkpoints = Checkpoints.EMPTY;
+  private final List<CheckpointState> checkpoints = new ArrayList<>();
   private @Nullable CheckpointState open;
   private TaskRows.Edit rows = TaskRows.empty().edit(0);
   private SegmentSet condemned = SegmentSet.EMPTY;
@@ -66,8 +66,9 @@ final class JobAssembly {
     return JobStateEdit.of(job)
         .specHash(job.spec().computeHash())
         .attempt(attempt == null ? null : whole(attempt))
-        .checkpoints(checkpoints)
-        .files(JobFiles.of(checkpoints.values(), condemned).withMissing(missing))
+        .checkpoints(
+            JobCheckpoints.restored(
+                job.lastCheckpoint(), job.newestCompleted(), checkpoints, condemned, missing))
         .done();
   }
 
@@ -84,7 +85,7 @@ final class JobAssembly {
   private void closeCheckpoint() {
     CheckpointState done = open;
     if (done != null) {
-      checkpoints = checkpoints.plus(CheckpointStateEdit.of(done).tasks(rows.done()).done());
+      checkpoints.add(ProtocolRecords.Checkpoint.of(done).withRows(rows.done()));
       open = null;
       rows = TaskRows.empty().edit(0);
     }

@@ -1,14 +1,15 @@
 package io.cairn.coordinator.codec;
 
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
-import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.state.RequestContext;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.encoding.format.NewerFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -52,7 +53,7 @@ public final class MetadataCodec {
    */
   public static byte[] encode(String clusterId, JobState job, CheckpointState checkpoint) {
     JobSpec spec = job.specOf(checkpoint);
-    JobSettings settings = checkpoint.settings();
+    JobSettings settings = RequestContext.of(checkpoint).settings();
     return encode(
         new StoredMetadata(
             VERSION,
@@ -65,10 +66,10 @@ public final class MetadataCodec {
             checkpoint.requestedWallMillis(),
             handles(checkpoint),
             new StoredMetadata.Floors(
-                checkpoint.floors().job(),
+                RequestContext.of(checkpoint).floors().job(),
                 checkpoint.id(),
                 checkpoint.attempt(),
-                checkpoint.floors().incarnation()),
+                RequestContext.of(checkpoint).floors().incarnation()),
             checkpoint.savepoint() == null ? "" : checkpoint.savepoint().name()));
   }
 

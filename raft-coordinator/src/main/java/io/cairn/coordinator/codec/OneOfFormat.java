@@ -37,7 +37,7 @@ final class OneOfFormat implements ValueFormat {
       }
       return;
     }
-    Field field = type.getAnnotation(Field.class);
+    Field field = StandIn.storedType(type).getAnnotation(Field.class);
     if (field == null || formats.put(field.value()[0], TypeFormats.of(type, null)) != null) {
       throw new IllegalStateException(type.getName() + " needs a unique field number");
     }

@@ -19,7 +19,8 @@ public final class RecordCodec {
   /** Encodes a record as a protobuf message. */
   public static byte[] encode(Object record) {
     WireBuffer out = new WireBuffer(EXPECTED_BYTES);
-    RecordFormat.of(record.getClass()).write(out, record);
+    Object stored = StandIn.stored(record);
+    RecordFormat.of(stored.getClass()).write(out, stored);
     return out.toArray();
   }
 

@@ -5,12 +5,12 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.snapshot.Ack;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Pools;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.protocol.snapshot.Ack;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
+import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
 import io.cairn.protocol.FormatLevel;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.RecordComponent;
@@ -52,7 +52,8 @@ public record RequiredLevel(int level, String feature) {
       return FIRST.max(new RequiredLevel(setting.level(), setting.shown()));
     }
     try {
-      return declared(constant.getDeclaringClass().getField(constant.name()), constant.name());
+      return declared(constant.getDeclaringClass().getField(constant.name()), constant.name())
+          .max(new RequiredLevel(ProtocolRecords.levelOf(constant), constant.name()));
     } catch (NoSuchFieldException e) {
       throw new IllegalStateException(constant + " is not a field of its enum", e);
     }
@@ -82,8 +83,8 @@ public record RequiredLevel(int level, String feature) {
     } else if (value instanceof CheckpointEvent.AckRun run) {
       // an AckRun has no annotated fields, so the two records in each ack are checked instead
       for (Ack ack : run.acks()) {
-        highest = highest.max(ofRecord(RecordFormat.of(SnapshotHandle.class), ack.handle()));
-        highest = highest.max(ofRecord(RecordFormat.of(SnapshotStats.class), ack.stats()));
+        highest = highest.max(ofValue(TypeFormats.of(SnapshotHandle.class, null), ack.handle()));
+        highest = highest.max(ofValue(TypeFormats.of(SnapshotStats.class, null), ack.stats()));
       }
     } else if (value instanceof JobSettings policy) {
       if (!policy.pool().equals(Pools.DEFAULT)) {

@@ -1,12 +1,12 @@
 package io.cairn.coordinator.codec;
 
 import io.cairn.coordinator.checkpoint.member.MemberDirectory;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterLimits;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.protocol.FormatLevel;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,40 +2,81 @@ package io.cairn.coordinator.codec;
 
 import io.cairn.coordinator.checkpoint.graph.RegionAttempts;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
-import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.Field;
+import io.cairn.coordinator.codec.ProtocolRecords.Cause;
+import io.cairn.coordinator.codec.ProtocolRecords.Checkpoint;
+import io.cairn.coordinator.codec.ProtocolRecords.Handle;
+import io.cairn.coordinator.codec.ProtocolRecords.Ids;
+import io.cairn.coordinator.codec.ProtocolRecords.Progress;
+import io.cairn.coordinator.codec.ProtocolRecords.Stamp;
+import io.cairn.coordinator.codec.ProtocolRecords.Stats;
+import io.cairn.coordinator.codec.ProtocolRecords.Tally;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointTally;
+import io.cairn.coordinator.protocol.JobCheckpoints;
+import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
+import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
+import io.cairn.coordinator.protocol.snapshot.TaskProgress;
+import io.cairn.coordinator.protocol.value.Attempt;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
  * Maps a type to a Java record that is stored in its place, called its substitute. A substitute is
- * needed if the fields that the type has in memory differ from the fields that must be stored.
+ * needed if the fields that the type has in memory differ from the fields that must be stored, or
+ * if the type belongs to the checkpoint protocol, which knows no field numbers.
  *
  * @param type the substitute's type
  * @param to converts a value to its substitute
  * @param from converts a substitute back to the value
  */
 record StandIn(Class<?> type, Function<Object, Object> to, Function<Object, Object> from) {
-  private static final StandIn REGIONS =
-      new StandIn(
-          Regions.class,
-          regions -> Regions.of((RegionAttempts) regions),
-          regions -> ((Regions) regions).read());
-  private static final StandIn FOREIGN =
-      new StandIn(
-          ForeignCodec.Stored.class,
-          checkpoint -> ForeignCodec.stored((ForeignCheckpoint) checkpoint),
-          stored -> ForeignCodec.read((ForeignCodec.Stored) stored));
+  private static final Map<Class<?>, StandIn> ALL =
+      Map.ofEntries(
+          entry(RegionAttempts.class, Regions.class, Regions::of, Regions::read),
+          entry(
+              ForeignCheckpoint.class,
+              ForeignCodec.Stored.class,
+              ForeignCodec::stored,
+              ForeignCodec::read),
+          entry(JobCheckpoints.class, Ids.class, Ids::of, Ids::read),
+          entry(CheckpointState.class, Checkpoint.class, Checkpoint::of, Checkpoint::read),
+          entry(AbortCause.class, Cause.class, Cause::of, Cause::read),
+          entry(CheckpointTally.class, Tally.class, Tally::of, Tally::read),
+          entry(MetadataStamp.class, Stamp.class, Stamp::of, Stamp::read),
+          entry(TaskProgress.class, Progress.class, Progress::of, Progress::read),
+          entry(SnapshotHandle.class, Handle.class, Handle::of, Handle::read),
+          entry(SnapshotStats.class, Stats.class, Stats::of, Stats::read));
+
+  private static <V, S> Map.Entry<Class<?>, StandIn> entry(
+      Class<V> of, Class<S> type, Function<V, S> to, Function<S, V> from) {
+    return Map.entry(
+        of,
+        new StandIn(
+            type, value -> to.apply(of.cast(value)), stored -> from.apply(type.cast(stored))));
+  }
 
   /** Returns the substitute for a type, or null if the type is stored directly. */
   static @Nullable StandIn of(Class<?> type) {
-    if (type == RegionAttempts.class) {
-      return REGIONS;
-    }
-    return type == ForeignCheckpoint.class ? FOREIGN : null;
+    return ALL.get(type);
+  }
+
+  /** Returns the type that declares the field numbers of this one. */
+  static Class<?> storedType(Class<?> type) {
+    StandIn other = of(type);
+    return other == null ? type : other.type;
+  }
+
+  /** Returns the value's substitute, or else the value itself. */
+  static Object stored(Object value) {
+    StandIn other = of(value.getClass());
+    return other == null ? value : other.to.apply(value);
   }
 
   /**

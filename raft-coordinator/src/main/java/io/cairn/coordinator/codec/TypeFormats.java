@@ -2,11 +2,11 @@ package io.cairn.coordinator.codec;
 
 import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
-import io.cairn.coordinator.checkpoint.value.Coded;
 import io.cairn.coordinator.checkpoint.value.Field;
-import io.cairn.coordinator.checkpoint.value.InlineBytes;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.snapshot.SegmentSet;
+import io.cairn.coordinator.protocol.value.Coded;
+import io.cairn.coordinator.protocol.value.InlineBytes;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;

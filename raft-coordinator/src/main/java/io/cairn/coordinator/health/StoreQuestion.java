@@ -1,9 +1,9 @@
 package io.cairn.coordinator.health;
 
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.leader.files.TrialWrite;
+import io.cairn.coordinator.protocol.CheckpointStatus;
 import io.cairn.process.health.Prober;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.OwnerProbe;

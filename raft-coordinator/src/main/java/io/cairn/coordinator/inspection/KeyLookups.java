@@ -1,7 +1,7 @@
 package io.cairn.coordinator.inspection;
 
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.replication.NotLeaderException;
 import java.util.HashSet;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.Attempt;
+import io.cairn.coordinator.protocol.value.Attempt;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;

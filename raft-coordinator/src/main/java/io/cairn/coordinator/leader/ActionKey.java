@@ -1,8 +1,8 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.process.logging.LogFields;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

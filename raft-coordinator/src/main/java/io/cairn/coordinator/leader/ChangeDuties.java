@@ -9,11 +9,11 @@ import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.rules.UpgradeCut;
 import io.cairn.coordinator.checkpoint.rules.UpgradeSteps;
 import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
 import java.util.Map;
 
 /**
@@ -142,7 +142,7 @@ final class ChangeDuties {
 
   /** Returns when the RELOCATION checkpoint is due. An aborted one is retried after a pause. */
   private static long relocationDueMillis(JobState job) {
-    CheckpointState last = job.checkpoint(job.counters().lastCheckpoint());
+    CheckpointState last = job.checkpoint(job.lastCheckpoint());
     return last == null || last.kind() != CheckpointKind.RELOCATION || last.abort() == null
         ? 0
         : last.endedElapsedMillis() + CheckpointDuties.MIN_RETRY_MILLIS;

@@ -8,14 +8,14 @@ import io.cairn.coordinator.checkpoint.rules.PendingStop;
 import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.state.AbortCause;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Pace;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
 import io.cairn.process.PrivateText;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +42,7 @@ public final class CheckpointDuties {
   private static void finish(Plan.Builder plan, JobState job, CheckpointState open) {
     boolean committing = open.status() == CheckpointStatus.COMMITTING;
     ActionKey writing = ActionKey.of(ActionKey.Kind.WRITE_PENDING, job.id(), open.id());
-    if (plan.isDue(open.deadlineElapsedMillis(job.policy()))) {
+    if (plan.isDue(job.deadlineElapsedMillis(open))) {
       plan.offer(
           new Action.Propose(
               ActionKey.of(ActionKey.Kind.ABORT, job.id(), open.id()),
@@ -223,11 +223,11 @@ public final class CheckpointDuties {
    * not postpone periodic checkpoints.
    */
   private static @Nullable CheckpointState lastProgress(JobState job) {
-    CheckpointState last = job.checkpoint(job.counters().lastCheckpoint());
+    CheckpointState last = job.checkpoint(job.lastCheckpoint());
     if (last == null || last.kind().isProgress()) {
       return last;
     }
-    for (CheckpointState checkpoint : job.checkpoints().descendingValues()) {
+    for (CheckpointState checkpoint : job.checkpoints().all().descendingValues()) {
       if (checkpoint.kind().isProgress()) {
         return checkpoint;
       }
@@ -237,7 +237,7 @@ public final class CheckpointDuties {
 
   private static long finalDueMillis(JobState job) {
 
-    CheckpointState last = job.checkpoint(job.counters().lastCheckpoint());
+    CheckpointState last = job.checkpoint(job.lastCheckpoint());
     if (last == null || !last.kind().endsJob() || last.abort() == null) {
       return 0;
     }

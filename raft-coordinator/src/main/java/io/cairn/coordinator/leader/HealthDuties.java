@@ -9,19 +9,19 @@ import io.cairn.coordinator.checkpoint.member.Symptom;
 import io.cairn.coordinator.checkpoint.rules.ExclusionRules;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.Drain;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.Attempt;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.progress.TaskCounters;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.sickness.Finding;
 import io.cairn.process.PrivateText;
 import io.cairn.process.health.Reading;
@@ -146,7 +146,7 @@ final class HealthDuties {
 
   private static boolean cannotTakeCut(JobState job, Drain drain) {
     int failures = 0;
-    for (CheckpointState checkpoint : job.checkpoints().descendingValues()) {
+    for (CheckpointState checkpoint : job.checkpoints().all().descendingValues()) {
       if (checkpoint.status().isUnfinished() || !checkpoint.kind().isProgress()) {
         continue;
       }

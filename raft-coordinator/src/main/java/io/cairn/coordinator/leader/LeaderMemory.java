@@ -1,7 +1,7 @@
 package io.cairn.coordinator.leader;
 
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.function.BiPredicate;
 import org.pcollections.HashTreePMap;
 import org.pcollections.HashTreePSet;

@@ -8,15 +8,15 @@ import io.cairn.coordinator.checkpoint.rules.PendingUpgrade;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.leader.agents.TaskCopy;
 import io.cairn.coordinator.leader.agents.TaskKey;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -174,7 +174,7 @@ record Move(
 
   /** Returns whether the present round waits for a checkpoint that has not been requested yet. */
   boolean wantsCheckpoint(JobState job) {
-    return !ready && job.counters().lastCheckpoint().compareTo(round.goal()) < 0;
+    return !ready && job.lastCheckpoint().compareTo(round.goal()) < 0;
   }
 
   /** Returns the preparation as it stands after the agents' latest reports. */
@@ -214,7 +214,7 @@ record Move(
         || job.schedule().mode() != CheckpointSchedule.Mode.ON) {
       return new Move(graph, placement, copies, ended, true);
     }
-    CheckpointId next = job.counters().lastCheckpoint().next();
+    CheckpointId next = job.lastCheckpoint().next();
     return new Move(graph, placement, copies, Round.towards(ended.number() + 1, next, now), false);
   }
 

@@ -1,11 +1,11 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
-import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.leader.agents.TaskKey;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
+import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import org.jspecify.annotations.Nullable;
 
 /**

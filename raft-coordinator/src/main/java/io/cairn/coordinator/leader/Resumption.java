@@ -1,9 +1,9 @@
 package io.cairn.coordinator.leader;
 
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.checkpoint.value.Attempt;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.value.Attempt;
 import org.jspecify.annotations.Nullable;
 
 /**

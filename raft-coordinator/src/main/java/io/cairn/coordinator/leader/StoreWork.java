@@ -1,9 +1,6 @@
 package io.cairn.coordinator.leader;
 
-import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.leader.files.BlobOwnership;
@@ -12,6 +9,9 @@ import io.cairn.coordinator.leader.files.NewerCheckpoints;
 import io.cairn.coordinator.leader.files.StorePaths;
 import io.cairn.coordinator.leader.files.StoreThreads;
 import io.cairn.coordinator.leader.files.TrialWrite;
+import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.process.Futures;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.storage.blob.BlobStore;

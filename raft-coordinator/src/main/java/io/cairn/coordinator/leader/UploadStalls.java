@@ -1,15 +1,15 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.rules.Slots;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotPhase;
-import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
-import io.cairn.coordinator.checkpoint.state.AbortCause;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.snapshot.SnapshotPhase;
+import io.cairn.coordinator.protocol.snapshot.TaskProgress;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.process.PrivateText;
 import io.cairn.process.health.ProbeHistory;
 import io.cairn.process.health.Reading;
@@ -112,7 +112,7 @@ final class UploadStalls {
     AgentId agent = null;
     long lastMillis = 0;
     long spanMillis = 0;
-    for (CheckpointState checkpoint : job.checkpoints().descendingValues()) {
+    for (CheckpointState checkpoint : job.checkpoints().all().descendingValues()) {
       if (checkpoint.status().isUnfinished()) {
         continue;
       }

@@ -4,17 +4,17 @@ import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.rules.KeptCuts;
 import io.cairn.coordinator.checkpoint.rules.UpgradeSteps;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
-import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.progress.JobProgress;
 import io.cairn.coordinator.progress.TaskCounters;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.value.Attempt;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -128,7 +128,7 @@ final class VersionDuties {
 
   /** Returns whether the last checkpoint that has ended in this attempt ran out of time. */
   private static boolean hasTimedOut(JobState job) {
-    for (CheckpointState checkpoint : job.checkpoints().descendingValues()) {
+    for (CheckpointState checkpoint : job.checkpoints().all().descendingValues()) {
       if (checkpoint.kind().isProgress() && !checkpoint.status().isUnfinished()) {
         return checkpoint.abort() == AbortReason.TIMEOUT
             && checkpoint.attempt().equals(job.attemptNumber());

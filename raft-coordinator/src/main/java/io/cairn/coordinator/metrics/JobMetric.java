@@ -2,10 +2,10 @@ package io.cairn.coordinator.metrics;
 
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Pace;
+import io.cairn.coordinator.protocol.CheckpointState;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleBiFunction;
@@ -32,7 +32,7 @@ record JobMetric(String shown, String what, ToDoubleBiFunction<ClusterState, Job
           of(
               "totalNumberOfCheckpoints",
               "Checkpoints requested",
-              job -> job.counters().lastCheckpoint().value()),
+              job -> job.lastCheckpoint().value()),
           of(
               "lastCompletedCheckpointId",
               "Id of the newest completed checkpoint",

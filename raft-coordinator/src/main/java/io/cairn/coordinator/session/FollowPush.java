@@ -1,15 +1,12 @@
 package io.cairn.coordinator.session;
 
 import io.cairn.api.SinceLevel;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Library;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.leader.CopyBoard;
@@ -17,6 +14,9 @@ import io.cairn.coordinator.leader.JobCopies;
 import io.cairn.coordinator.leader.NewestSnapshots;
 import io.cairn.coordinator.leader.agents.TaskKey;
 import io.cairn.coordinator.leader.files.StorePaths;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.replication.Term;
 import io.cairn.protocol.channel.FramedConnection;
 import io.cairn.protocol.v1.CoordinatorMessage;

@@ -2,7 +2,6 @@ package io.cairn.coordinator.session;
 
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
@@ -12,6 +11,7 @@ import io.cairn.coordinator.leader.CopyBoard;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.agents.AgentKills;
 import io.cairn.coordinator.leader.agents.AgentLiveness;
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
 import io.cairn.process.tls.PeerName;

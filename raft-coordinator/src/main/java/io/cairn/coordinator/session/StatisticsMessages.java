@@ -1,13 +1,13 @@
 package io.cairn.coordinator.session;
 
 import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobCounters;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.leader.files.StorePaths;
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.protocol.v1.JobStatistics;
 import java.util.Optional;
 import java.util.function.BiConsumer;

@@ -11,16 +11,16 @@ import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.Attempt;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.process.PrivateText;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -286,7 +286,7 @@ class StateAlarmsTest {
               scenario.job().attemptNumber(),
               0,
               TaskPhase.FAILED,
-              io.cairn.coordinator.checkpoint.value.CheckpointId.NONE,
+              io.cairn.coordinator.protocol.value.CheckpointId.NONE,
               "java.lang.IllegalStateException: no more at x.Y.z(Y.java:3)"));
       if (!scenario.job().status().isEnded()) {
         scenario

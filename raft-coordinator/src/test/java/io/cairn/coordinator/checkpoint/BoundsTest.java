@@ -9,19 +9,19 @@ import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterLimits;
 import io.cairn.coordinator.checkpoint.state.History;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.RequestLog;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +42,7 @@ class BoundsTest {
       scenario.then(Samples.abort(1, id, AbortReason.PERSON));
     }
     assertEquals(rounds, scenario.job().counters().aborted());
-    assertEquals(History.MAX_OTHERS + OF_EACH_JOB, scenario.job().checkpoints().size());
+    assertEquals(History.MAX_OTHERS + OF_EACH_JOB, scenario.job().checkpoints().all().size());
     assertTrue(scenario.state().history().rows() <= History.MAX_ROWS);
     assertNull(scenario.job().checkpoint(new CheckpointId(200)));
     assertEquals(0, scenario.checkpoint(201).tasks().size());
@@ -63,7 +63,7 @@ class BoundsTest {
         scenario.then(new CheckpointEvent.FilesDeleted(new JobId(1), List.of(), over));
       }
     }
-    assertEquals(50, scenario.job().checkpoints().size());
+    assertEquals(50, scenario.job().checkpoints().all().size());
     assertEquals(retained, scenario.job().checkpoints().live().size());
   }
 

@@ -12,7 +12,6 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
@@ -20,9 +19,10 @@ import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.StopMode;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.protocol.FormatLevel;
 import java.util.List;
 import java.util.Objects;
@@ -62,7 +62,7 @@ class ContinuationTest {
     assertEquals(
         new RestoreOrigin(ONE, new CheckpointId(2), new TreeSet<>(), false, true),
         job(scenario, 2).savepoints().origin());
-    assertEquals(new CheckpointId(2), job(scenario, 2).counters().lastCheckpoint());
+    assertEquals(new CheckpointId(2), job(scenario, 2).lastCheckpoint());
     Walk.checkRoundTrip(scenario.state());
   }
 

@@ -3,10 +3,10 @@ package io.cairn.coordinator.checkpoint;
 import static io.cairn.coordinator.checkpoint.Invariants.require;
 import static io.cairn.coordinator.checkpoint.Invariants.same;
 
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.History;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.protocol.CheckpointState;
 
 /** History is bounded, and from the third format level on each job keeps its newest ones. */
 final class HistoryInvariants {
@@ -31,10 +31,10 @@ final class HistoryInvariants {
 
   private static void checkKept(JobState old, JobState job) {
     for (CheckpointState gone : old.checkpoints().values()) {
-      if (!job.checkpoints().contains(gone.id())) {
+      if (!job.checkpoints().all().contains(gone.id())) {
         int newer = 0;
         for (CheckpointState later : job.checkpoints().since(gone.id())) {
-          newer += History.belongs(later) ? 1 : 0;
+          newer += later.status().hasEnded() ? 1 : 0;
         }
         require(newer >= 20, gone.id() + " of " + job.id() + " is gone, and " + newer + " follow");
       }

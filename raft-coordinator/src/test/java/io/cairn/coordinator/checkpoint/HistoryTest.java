@@ -10,20 +10,20 @@ import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
-import io.cairn.coordinator.checkpoint.state.Checkpoints;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.History;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.JobCheckpoints;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -49,7 +49,7 @@ class HistoryTest {
   /** So many more checkpoints of the job are aborted, and their files deleted. */
   private static void abort(Scenario scenario, long job, int count) {
     for (int i = 0; i < count; i++) {
-      long id = job(scenario, job).counters().lastCheckpoint().value() + 1;
+      long id = job(scenario, job).lastCheckpoint().value() + 1;
       scenario
           .then(Samples.request(job, CheckpointKind.PERIODIC, ""))
           .then(Samples.abort(job, id, AbortReason.PERSON))
@@ -65,8 +65,8 @@ class HistoryTest {
     Scenario scenario = cluster(2, 2);
     abort(scenario, 1, 25);
     abort(scenario, 2, 990);
-    assertEquals(10, job(scenario, 1).checkpoints().size());
-    assertEquals(990, job(scenario, 2).checkpoints().size());
+    assertEquals(10, job(scenario, 1).checkpoints().all().size());
+    assertEquals(990, job(scenario, 2).checkpoints().all().size());
     assertEquals("7f5cff707b9dbdb8", Long.toHexString(scenario.state().stateHash()));
   }
 
@@ -76,13 +76,14 @@ class HistoryTest {
     abort(scenario, 1, 25);
     abort(scenario, 2, 1_500);
     JobState quiet = job(scenario, 1);
-    assertEquals(History.EACH_JOB, quiet.checkpoints().size());
+    assertEquals(History.EACH_JOB, quiet.checkpoints().all().size());
     assertNull(quiet.checkpoint(new CheckpointId(5)));
     CheckpointState kept = quiet.checkpoint(new CheckpointId(6));
     assertEquals(CheckpointStatus.DISCARDED, kept.status());
     assertEquals(CheckpointStatus.ABORTED, kept.shownStatus());
     assertEquals(AbortReason.PERSON, kept.abort());
-    assertEquals(History.EACH_JOB + History.MAX_OTHERS, job(scenario, 2).checkpoints().size());
+    assertEquals(
+        History.EACH_JOB + History.MAX_OTHERS, job(scenario, 2).checkpoints().all().size());
     Walk.checkRoundTrip(scenario.state());
   }
 
@@ -99,10 +100,10 @@ class HistoryTest {
           JobState first = step.next().job(new JobId(1));
           boolean ended = !Invariants.same(state.history(), step.next().history());
           boolean planted =
-              ended && state.members().format() == 3 && first.checkpoints().size() > 30;
+              ended && state.members().format() == 3 && first.checkpoints().all().size() > 30;
           return planted
               ? new Step(
-                  step.next().with(first.withCheckpoints(Checkpoints.EMPTY)),
+                  step.next().with(first.withCheckpoints(JobCheckpoints.EMPTY)),
                   step.outcomes(),
                   List.of())
               : step;
@@ -119,7 +120,7 @@ class HistoryTest {
     ClusterState state = cluster(30, 2).state();
     for (int round = 0; round < 3_000; round++) {
       long job = 1L + random.nextInt(1 + random.nextInt(30));
-      long id = state.existing(new JobId(job)).counters().lastCheckpoint().value() + 1;
+      long id = state.existing(new JobId(job)).lastCheckpoint().value() + 1;
       List<Event> events =
           List.of(
               Samples.request(job, CheckpointKind.PERIODIC, ""),

@@ -3,36 +3,34 @@ package io.cairn.coordinator.checkpoint;
 import static io.cairn.coordinator.checkpoint.Invariants.require;
 import static io.cairn.coordinator.checkpoint.Invariants.same;
 
+import io.cairn.coordinator.checker.ProtocolInvariants;
 import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.snapshot.Ack;
-import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
-import io.cairn.coordinator.checkpoint.state.Checkpoints;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.History;
 import io.cairn.coordinator.checkpoint.state.JobCounters;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.JobCheckpoints;
+import io.cairn.coordinator.protocol.snapshot.Ack;
+import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The invariants of one job and its checkpoints. One per job and walk. */
+/**
+ * The invariants of one job. Those of its checkpoints are in {@link ProtocolInvariants}; this class
+ * adds what depends on the event or on the job. One per job and walk.
+ */
 final class JobInvariants {
   private static final Map<JobStatus, Set<JobStatus>> JOB_TABLE = new EnumMap<>(JobStatus.class);
-  private static final Map<CheckpointStatus, Set<CheckpointStatus>> CHECKPOINT_TABLE =
-      new EnumMap<>(CheckpointStatus.class);
 
   static {
     Set<JobStatus> afterLive =
@@ -56,22 +54,8 @@ final class JobInvariants {
     JOB_TABLE.put(
         JobStatus.RESTARTING,
         EnumSet.of(JobStatus.DEPLOYING, JobStatus.HELD, JobStatus.FAILED, JobStatus.CANCELLED));
-    CHECKPOINT_TABLE.put(
-        CheckpointStatus.REQUESTING,
-        EnumSet.of(
-            CheckpointStatus.EXECUTING, CheckpointStatus.COMMITTING, CheckpointStatus.ABORTED));
-    CHECKPOINT_TABLE.put(
-        CheckpointStatus.EXECUTING,
-        EnumSet.of(CheckpointStatus.COMMITTING, CheckpointStatus.ABORTED));
-    CHECKPOINT_TABLE.put(
-        CheckpointStatus.COMMITTING,
-        EnumSet.of(CheckpointStatus.COMPLETED, CheckpointStatus.ABORTED));
-    CHECKPOINT_TABLE.put(CheckpointStatus.COMPLETED, EnumSet.of(CheckpointStatus.SUBSUMED));
-    CHECKPOINT_TABLE.put(CheckpointStatus.SUBSUMED, EnumSet.of(CheckpointStatus.DISCARDED));
-    CHECKPOINT_TABLE.put(CheckpointStatus.ABORTED, EnumSet.of(CheckpointStatus.DISCARDED));
   }
 
-  private final Map<CheckpointId, CheckpointStatus> decisions = new HashMap<>();
   private final FileInvariants files = new FileInvariants();
   private final PolicyInvariants policy = new PolicyInvariants();
   private final UpgradeInvariants upgrades = new UpgradeInvariants();
@@ -83,6 +67,7 @@ final class JobInvariants {
     JobInvariants fresh = new JobInvariants();
     fresh.completed = job.counters().completed();
     fresh.aborted = job.counters().aborted();
+    ProtocolInvariants.check(job.checkpoints());
     fresh.files.check(null, event, job);
     fresh.upgrades.beginWith(job);
     fresh.policy.beginWith(job);
@@ -100,6 +85,7 @@ final class JobInvariants {
     if (old == null) {
       require(job.status() == JobStatus.SUBMITTED, "a new job is " + job.status());
     } else {
+      ProtocolInvariants.check(old.checkpoints(), job.checkpoints());
       checkGrowth(old, job);
       SalvageInvariants.check(old, job);
       upgrades.check(state, event, old, job);
@@ -110,15 +96,15 @@ final class JobInvariants {
       }
       for (CheckpointState gone : old.checkpoints().values()) {
         require(
-            job.checkpoints().contains(gone.id())
-                || (History.belongs(gone) && gone.segments().size() == 0),
+            job.checkpoints().all().contains(gone.id())
+                || (gone.status().hasEnded() && gone.segments().size() == 0),
             "checkpoint " + gone.id() + " vanished in " + gone.status());
       }
     }
     for (CheckpointState checkpoint : job.checkpoints().values()) {
       CheckpointState was = old == null ? null : old.checkpoint(checkpoint.id());
       if (!same(was, checkpoint)) {
-        checkCheckpoint(old, was, event, job, checkpoint);
+        checkCheckpoint(old, was, event, checkpoint);
       }
     }
     require(job.counters().completed() == completed, "completed are miscounted");
@@ -146,7 +132,7 @@ final class JobInvariants {
   }
 
   @SuppressWarnings("ReferenceEquality") // the same row, not an older one that is equal
-  private static void checkLive(Checkpoints checkpoints) {
+  private static void checkLive(JobCheckpoints checkpoints) {
     int live = 0;
     for (CheckpointState each : checkpoints.values()) {
       if (each.status() != CheckpointStatus.DISCARDED) {
@@ -160,7 +146,7 @@ final class JobInvariants {
   private static void checkGrowth(JobState old, JobState job) {
     JobCounters was = old.counters();
     JobCounters now = job.counters();
-    require(now.lastCheckpoint().compareTo(was.lastCheckpoint()) >= 0, "ids ran backwards");
+
     require(now.lastAttempt().compareTo(was.lastAttempt()) >= 0, "attempts ran backwards");
     require(now.restarts() >= was.restarts(), "restarts ran backwards");
     boolean back = job.newestCompleted().compareTo(old.newestCompleted()) < 0;
@@ -191,67 +177,21 @@ final class JobInvariants {
   }
 
   private void checkCheckpoint(
-      @Nullable JobState oldJob,
-      @Nullable CheckpointState was,
-      Event event,
-      JobState job,
-      CheckpointState now) {
+      @Nullable JobState oldJob, @Nullable CheckpointState was, Event event, CheckpointState now) {
     if (was == null) {
-      require(now.status() == CheckpointStatus.REQUESTING, "a new one is " + now.status());
-      require(
-          oldJob != null && now.id().compareTo(oldJob.counters().lastCheckpoint()) > 0,
-          "checkpoint id used again: " + now.id());
-      require(now.id().equals(job.counters().lastCheckpoint()), "the counter lags");
+      require(event instanceof CheckpointEvent.CheckpointRequest, "a checkpoint out of nothing");
       return;
     }
     if (was.status() != now.status()) {
-      require(
-          CHECKPOINT_TABLE.getOrDefault(was.status(), Set.of()).contains(now.status()),
-          "checkpoint went from " + was.status() + " to " + now.status());
-      decide(now);
-    }
-    checkAcks(oldJob, was, event, now);
-  }
-
-  private void decide(CheckpointState now) {
-    boolean decision =
-        now.status() == CheckpointStatus.COMPLETED || now.status() == CheckpointStatus.ABORTED;
-    if (decision) {
-      require(decisions.put(now.id(), now.status()) == null, "decided twice: " + now.id());
       completed += now.status() == CheckpointStatus.COMPLETED ? 1 : 0;
       aborted += now.status() == CheckpointStatus.ABORTED ? 1 : 0;
     }
-    require(
-        now.status() != CheckpointStatus.COMPLETED || now.acks() == now.taskCount(),
-        "completed without every ack");
-  }
-
-  private static void checkAcks(
-      @Nullable JobState oldJob, CheckpointState was, Event event, CheckpointState now) {
     require(now.acks() >= was.acks(), "acks were lost");
-    if (same(now.tasks(), was.tasks())) {
-      return;
-    }
-    if (now.tasks().size() == 0) {
-      require(History.belongs(now), "rows dropped in " + now.status());
-      return;
-    }
-    int acks = 0;
     for (TaskProgress row : now.tasks().values()) {
-      TaskProgress old = was.tasks().get(row.task());
-      acks += row.isAcked() ? 1 : 0;
-      require(old == null || !old.isAcked() || old.equals(row), "an ack was changed");
-      if (row.isAcked() && (old == null || !old.isAcked())) {
+      if (row.isAcked() && !was.isAcked(row.task())) {
         checkNewAck(oldJob, was, event, row);
       }
     }
-    for (TaskProgress row : was.tasks().values()) {
-      require(now.tasks().contains(row.task()), "a task's row was lost");
-    }
-    require(acks == now.acks(), "acks are miscounted");
-    require(
-        (now.status() == CheckpointStatus.COMMITTING) == (acks == now.taskCount()),
-        "COMMITTING without every ack, or not with it");
   }
 
   private static void checkNewAck(
@@ -265,7 +205,7 @@ final class JobInvariants {
             && RegionInvariants.isOf(oldJob, acked.attempt(), row.task())
             && (oldJob.isLiveAttempt(was.attempt()) || SalvageInvariants.waits(oldJob, was)),
         "a stranger's ack");
-    require(was.status().wantsAcks(), "an ack after the decision");
+
     require(ack.handle().equals(row.handle()), "the handle was changed");
   }
 
@@ -278,11 +218,8 @@ final class JobInvariants {
     require(attempt.number().equals(job.attemptNumber()), "the attempt's number differs");
     require(attempt.status().isLive() == job.status().hasLiveAttempt(), "job and attempt differ");
     require(attempt.running() == attempt.tasks().size(), "running tasks are miscounted");
+    ProtocolInvariants.checkAttempt(job.checkpoints(), attempt.number());
     for (CheckpointState open : job.unfinished()) {
-      require(
-          open.attempt().equals(attempt.number())
-              || (open.kind() == CheckpointKind.SAVEPOINT && !open.status().wantsAcks()),
-          "an earlier attempt's one is undecided");
       require(
           attempt.status().isLive()
               || !open.status().wantsAcks()

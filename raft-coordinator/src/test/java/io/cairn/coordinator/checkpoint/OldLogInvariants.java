@@ -4,12 +4,12 @@ import static io.cairn.coordinator.checkpoint.Invariants.require;
 
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.OldLog;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
 
 /**
  * What must hold while a cluster recovers from an old log. The recovery replaces what the log knew
@@ -42,7 +42,7 @@ final class OldLogInvariants {
       JobState was = before.job(job.id());
       if (was != null) {
         require(
-            job.counters().lastCheckpoint().compareTo(was.counters().lastCheckpoint()) >= 0
+            job.lastCheckpoint().compareTo(was.lastCheckpoint()) >= 0
                 && job.attemptNumber().compareTo(was.attemptNumber()) >= 0
                 && job.newestCompleted().compareTo(was.newestCompleted()) >= 0,
             "an old log made ids run backwards");
@@ -59,7 +59,7 @@ final class OldLogInvariants {
       CheckpointState now = job.checkpoint(stored.acks().checkpoint());
       require(now != null && now.status() == CheckpointStatus.COMPLETED, "it was not adopted");
       require(
-          job.counters().lastCheckpoint().compareTo(now.id()) >= 0
+          job.lastCheckpoint().compareTo(now.id()) >= 0
               && job.attemptNumber().compareTo(now.attempt()) > 0,
           "an id of an adopted checkpoint will be used again");
     }

@@ -5,20 +5,20 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent;
 import io.cairn.coordinator.checkpoint.member.CounterFloors;
-import io.cairn.coordinator.checkpoint.snapshot.Ack;
-import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.OldLog;
 import io.cairn.coordinator.checkpoint.state.StopMode;
-import io.cairn.coordinator.checkpoint.value.Attempt;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.snapshot.Ack;
+import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -70,7 +70,7 @@ final class OldLogMoves {
 
   /** The lost entries have completed a newer checkpoint, and sometimes a savepoint before it. */
   private Event adoption(JobState job) {
-    long last = job.counters().lastCheckpoint().value();
+    long last = job.lastCheckpoint().value();
     List<OldLogEvent.AdoptedCheckpoint> found = new ArrayList<>();
     if (random.nextInt(3) == 0) {
       found.add(stored(job, last + 1, CheckpointKind.SAVEPOINT));

@@ -7,18 +7,18 @@ import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotPhase;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
-import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
-import io.cairn.coordinator.checkpoint.snapshot.TaskRows;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
-import io.cairn.coordinator.checkpoint.value.HashedMap;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.snapshot.SegmentSet;
+import io.cairn.coordinator.protocol.snapshot.SnapshotPhase;
+import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
+import io.cairn.coordinator.protocol.snapshot.TaskProgress;
+import io.cairn.coordinator.protocol.snapshot.TaskRows;
+import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.protocol.value.HashedMap;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -77,11 +77,9 @@ class PlantedBugsTest {
           ClusterState shrunk = state;
           if (batch.events().get(0) instanceof CheckpointEvent.CheckpointRequest request) {
             JobState job = state.job(request.job());
-            if (job != null
-                && job.unfinished().isEmpty()
-                && job.counters().lastCheckpoint().value() > 3) {
-              CheckpointId back = new CheckpointId(job.counters().lastCheckpoint().value() - 2);
-              shrunk = state.with(job.withCounters(job.counters().withLastCheckpoint(back)));
+            if (job != null && job.unfinished().isEmpty() && job.lastCheckpoint().value() > 3) {
+              CheckpointId back = new CheckpointId(job.lastCheckpoint().value() - 2);
+              shrunk = state.with(Tampered.withIds(job, back, job.newestCompleted()));
             }
           }
           Step step = StateMachine.apply(shrunk, batch);
@@ -100,15 +98,14 @@ class PlantedBugsTest {
             for (CheckpointState open :
                 job == null ? List.<CheckpointState>of() : job.unfinished()) {
               if (open.acks() > 0) {
-                CheckpointState without =
-                    open.withTasks(TaskRows.empty())
-                        .withProgress(
-                            open.status(),
-                            open.tally(),
+                TaskRows rows =
+                    TaskRows.empty()
+                        .plus(
                             new TaskProgress(
-                                0, SnapshotPhase.STARTED, false, null, SnapshotStats.NONE),
-                            open.segments());
-                return changed(step, step.next().with(job.with(without)));
+                                0, SnapshotPhase.STARTED, false, null, SnapshotStats.NONE));
+                return changed(
+                    step,
+                    step.next().with(Tampered.with(job, open, open.status(), rows, open.base())));
               }
             }
           }
@@ -128,12 +125,16 @@ class PlantedBugsTest {
             CheckpointState open = job == null ? null : job.checkpoint(ack.checkpoint());
             if (job != null && open != null && open.status() == CheckpointStatus.EXECUTING) {
               return changed(
-                  step, step.next().with(job.with(open.withStatus(CheckpointStatus.COMMITTING))));
+                  step,
+                  step.next()
+                      .with(
+                          Tampered.with(
+                              job, open, CheckpointStatus.COMMITTING, open.tasks(), open.base())));
             }
           }
           return step;
         },
-        "COMMITTING without every ack");
+        "is COMMITTING with the acks of");
   }
 
   @Test
@@ -146,8 +147,7 @@ class PlantedBugsTest {
             if (job != null && !job.files().holders().isEmpty()) {
               SegmentPath live = job.files().holders().firstKey();
               SegmentSet doomed = job.files().condemned().plus(live);
-              return changed(
-                  step, step.next().with(job.withFiles(job.files().withCondemned(doomed))));
+              return changed(step, step.next().with(Tampered.withCondemned(job, doomed)));
             }
           }
           return step;
@@ -163,9 +163,7 @@ class PlantedBugsTest {
           if (batch.events().get(0) instanceof CheckpointEvent.CheckpointRequest request) {
             JobState job = step.next().job(request.job());
             if (job != null && job.files().condemned().size() > 0) {
-              return changed(
-                  step,
-                  step.next().with(job.withFiles(job.files().withCondemned(SegmentSet.EMPTY))));
+              return changed(step, step.next().with(Tampered.withCondemned(job, SegmentSet.EMPTY)));
             }
           }
           return step;

@@ -6,17 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.failure.RestartBudget;
 import io.cairn.coordinator.checkpoint.rules.Change;
-import io.cairn.coordinator.checkpoint.rules.Ending;
-import io.cairn.coordinator.checkpoint.state.AbortCause;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
+import io.cairn.coordinator.checkpoint.rules.ProtocolSteps;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.Cleanup;
+import io.cairn.coordinator.protocol.Decision;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -61,8 +62,9 @@ class PlantedSavepointBugsTest {
   @Test
   void aSavepointOfARunningJobThatBecomesItsRestorePointIsCaught() {
     assertCaught(
-        whenCompleted((job, savepoint) -> job.withNewestCompleted(savepoint.id())),
-        "a savepoint of a running job is what it restores");
+        whenCompleted(
+            (job, savepoint) -> Tampered.withIds(job, job.lastCheckpoint(), savepoint.id())),
+        "invariant 4: the restore point is");
   }
 
   @Test
@@ -85,9 +87,9 @@ class PlantedSavepointBugsTest {
             for (CheckpointState kept : job.completed()) {
               if (kept.kind() == CheckpointKind.SAVEPOINT
                   && !kept.id().equals(durable.checkpoint())) {
-                CheckpointState taken = kept.withStatus(CheckpointStatus.SUBSUMED);
+
                 return new Step(
-                    Ending.remember(step.next().with(job.with(taken)), job.id(), taken),
+                    ProtocolSteps.apply(step.next(), job.id(), new Cleanup.Delete(kept.id(), "")),
                     step.outcomes(),
                     List.of());
               }
@@ -109,7 +111,8 @@ class PlantedSavepointBugsTest {
               if (open.kind() == CheckpointKind.SAVEPOINT) {
                 AbortCause cause = AbortCause.of(AbortReason.NEWER_COMPLETION, "");
                 return new Step(
-                    Ending.abort(step.next(), durable.job(), open.id(), cause),
+                    ProtocolSteps.apply(
+                        step.next(), durable.job(), new Decision.Abort(open.id(), cause)),
                     step.outcomes(),
                     List.of());
               }
@@ -153,7 +156,13 @@ class PlantedSavepointBugsTest {
             CheckpointState made = step.next().existing(job.id()).checkpoint(made(step));
             for (CheckpointState kept : job.completed()) {
               if (made != null && !made.kind().isSavepoint() && kept.kind().isSavepoint()) {
-                JobState next = step.next().existing(job.id()).with(based(made, kept.id()));
+                JobState next =
+                    Tampered.with(
+                        step.next().existing(job.id()),
+                        made,
+                        made.status(),
+                        made.tasks(),
+                        kept.id());
                 return new Step(step.next().with(next), step.outcomes(), List.of());
               }
             }
@@ -165,9 +174,5 @@ class PlantedSavepointBugsTest {
 
   private static CheckpointId made(Step step) {
     return new CheckpointId(((Outcome.Accepted) step.outcomes().get(0)).id());
-  }
-
-  private static CheckpointState based(CheckpointState made, CheckpointId base) {
-    return made.withBase(base);
   }
 }

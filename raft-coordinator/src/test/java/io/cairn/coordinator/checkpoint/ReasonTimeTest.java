@@ -3,10 +3,10 @@ package io.cairn.coordinator.checkpoint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.protocol.CheckpointKind;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 

@@ -5,8 +5,8 @@ import static io.cairn.coordinator.checkpoint.Invariants.require;
 import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
+import io.cairn.coordinator.protocol.value.Attempt;
 import org.jspecify.annotations.Nullable;
 
 /**

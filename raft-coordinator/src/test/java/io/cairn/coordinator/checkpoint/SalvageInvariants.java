@@ -2,11 +2,11 @@ package io.cairn.coordinator.checkpoint;
 
 import static io.cairn.coordinator.checkpoint.Invariants.require;
 
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotPhase;
-import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.snapshot.SnapshotPhase;
+import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import org.jspecify.annotations.Nullable;
 
 /** What must hold of a job that waits for a checkpoint to be salvaged, knowing only states. */

@@ -7,22 +7,21 @@ import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
-import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterLimits;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.History;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
-import io.cairn.coordinator.checkpoint.state.SavepointInfo;
 import io.cairn.coordinator.checkpoint.state.StopMode;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.SavepointInfo;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
+import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -115,7 +114,7 @@ final class SavepointInvariants {
             savepoint != null && savepoint.status() == CheckpointStatus.COMPLETED,
             job.id() + " restores from a cut that is gone");
         require(
-            job.counters().lastCheckpoint().compareTo(origin.savepoint()) >= 0,
+            job.lastCheckpoint().compareTo(origin.savepoint()) >= 0,
             "ids below those of the job that took the savepoint");
       }
     }
@@ -133,7 +132,7 @@ final class SavepointInvariants {
         require(checkpoint.base().isNone(), "a savepoint with a base");
         require(checkpoint.segments().size() == 0, "a savepoint holds segments of the job");
         require(
-            History.belongs(checkpoint) || names.add(info.name()), "two savepoints of one name");
+            checkpoint.status().hasEnded() || names.add(info.name()), "two savepoints of one name");
         withFiles += checkpoint.status() == CheckpointStatus.DISCARDED ? 0 : 1;
         checkSegments(checkpoint);
       }

@@ -3,15 +3,14 @@ package io.cairn.coordinator.checkpoint;
 import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.History;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.StopMode;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -77,7 +76,7 @@ final class SavepointMoves {
   private static List<String> kept(JobState job) {
     List<String> names = new ArrayList<>();
     for (CheckpointState checkpoint : job.checkpoints().values()) {
-      if (checkpoint.savepoint() != null && !History.belongs(checkpoint)) {
+      if (checkpoint.savepoint() != null && !checkpoint.status().hasEnded()) {
         names.add(checkpoint.savepoint().name());
       }
     }

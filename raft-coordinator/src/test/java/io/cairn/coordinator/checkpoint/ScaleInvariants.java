@@ -6,9 +6,9 @@ import static io.cairn.coordinator.checkpoint.Invariants.same;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.AttemptStatus;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.protocol.CheckpointState;
 import org.jspecify.annotations.Nullable;
 
 /** A graph changes only while nothing runs, and each checkpoint keeps the one it was taken with. */
@@ -21,7 +21,7 @@ final class ScaleInvariants {
     boolean scaled =
         old != null && !(same(old.scale(), job.scale()) && same(old.spec(), job.spec()));
     for (CheckpointState checkpoint : job.checkpoints().values()) {
-      boolean fresh = old == null || !old.checkpoints().contains(checkpoint.id());
+      boolean fresh = old == null || !old.checkpoints().all().contains(checkpoint.id());
       require(
           !(scaled || fresh) || job.graphOf(checkpoint).taskCount() == checkpoint.taskCount(),
           "checkpoint " + checkpoint.id() + " has lost its graph");

@@ -2,11 +2,11 @@ package io.cairn.coordinator.checkpoint;
 
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
+import io.cairn.coordinator.protocol.CheckpointKind;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;

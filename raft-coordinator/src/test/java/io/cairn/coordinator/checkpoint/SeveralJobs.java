@@ -13,7 +13,6 @@ import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.member.CounterFloors;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterLimits;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
@@ -24,10 +23,11 @@ import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.Attempt;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.protocol.FormatLevel;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -208,7 +208,7 @@ public final class SeveralJobs {
   public SeveralJobs complete(String name) {
     JobState job = job(name);
     long id = job.id().value();
-    long checkpoint = job.counters().lastCheckpoint().value();
+    long checkpoint = job.lastCheckpoint().value();
     eachTask(name, task -> Samples.inlineAck(id, job.attemptNumber().value(), task, checkpoint));
     return then(Samples.durable(id, checkpoint)).accepted();
   }

@@ -6,9 +6,6 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobScale;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -17,6 +14,9 @@ import io.cairn.coordinator.checkpoint.state.OldLog;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
@@ -196,7 +196,7 @@ final class TransitionLog {
       count("failures", before == 0 ? "NONE" : "COUNTED", after == 0 ? "NONE" : to);
     }
     for (CheckpointState open : job.unfinished()) {
-      if (!old.checkpoints().contains(open.id())) {
+      if (!old.checkpoints().all().contains(open.id())) {
         boolean full =
             open.kind() == CheckpointKind.MANUAL
                 && open.base().isNone()

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.StopMode;
@@ -15,6 +14,7 @@ import io.cairn.coordinator.checkpoint.state.VersionHistory;
 import io.cairn.coordinator.checkpoint.state.VersionStep;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.protocol.CheckpointKind;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -39,7 +39,7 @@ abstract class VersionsFixture {
 
   void checkpoints(int count) {
     for (int i = 0; i < count; i++) {
-      scenario.completed(attempt(), scenario.job().counters().lastCheckpoint().value() + 1);
+      scenario.completed(attempt(), scenario.job().lastCheckpoint().value() + 1);
     }
   }
 
@@ -53,7 +53,7 @@ abstract class VersionsFixture {
   void upgrade(JobSpec to, VersionStep step, String... dropped) {
     var request = new UpgradeRequest(to, List.of(dropped), new TreeMap<>(), 20_000, "ada", 0, step);
     scenario.then(new VersionEvent.UpgradeJob("request-" + ++requests, JOB, request));
-    long cut = scenario.job().counters().lastCheckpoint().value() + 1;
+    long cut = scenario.job().lastCheckpoint().value() + 1;
     scenario.then(Samples.request(1, CheckpointKind.UPGRADE, "")).allAcked(attempt(), cut);
     scenario.then(Samples.durable(1, cut)).then(Samples.committed(1, attempt(), 2, cut));
     run();

@@ -21,22 +21,23 @@ import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobLoad;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Library;
 import io.cairn.coordinator.checkpoint.state.Placement;
+import io.cairn.coordinator.checkpoint.state.RequestContext;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.Scaling;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.protocol.FormatLevel;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -141,7 +142,9 @@ class FormatLevelTest {
     assertEquals(1, state.names().get("forgotten").output().checkpoint().value());
     JobState saved = state.existing(new JobId(2));
     assertEquals(1, saved.savepoints().committedByOther().value());
-    assertEquals(1, saved.completed().get(0).settings().get(Setting.SCALING_SPARE_AGENTS));
+    assertEquals(
+        1,
+        RequestContext.of(saved.completed().get(0)).settings().get(Setting.SCALING_SPARE_AGENTS));
     assertTrue(state.jobNamed("displaced").attempt().displaced());
     assertEquals(List.of(3, 3, 3), state.jobNamed("restored").savepoints().foreignParallelism());
   }

@@ -115,8 +115,12 @@ class HashedFieldsTest {
   }
 
   private static List<Change> changes(String field, Object value) throws Exception {
+    StandIn other = value == null ? null : StandIn.of(value.getClass());
+    if (other != null) {
+      return ofStandIn(field, value, other);
+    }
     if (value instanceof Record record) {
-      return ofRecord(field, record);
+      return ofRecord(field, record, record.getClass());
     }
     if (value instanceof List<?> list && !list.isEmpty()) {
       List<Change> changes = new ArrayList<>();
@@ -127,7 +131,21 @@ class HashedFieldsTest {
       }
       return changes;
     }
-    return another(value).map(other -> new Change(field, other)).stream().toList();
+    return another(value).map(changed -> new Change(field, changed)).stream().toList();
+  }
+
+  /** Changes the record that is stored in the value's place, and reads the value back from it. */
+  private static List<Change> ofStandIn(String field, Object value, StandIn other)
+      throws Exception {
+    List<Change> changes = new ArrayList<>();
+    for (Change change : ofRecord(field, (Record) other.to().apply(value), value.getClass())) {
+      try {
+        changes.add(new Change(change.field(), other.from().apply(change.value())));
+      } catch (IllegalArgumentException refused) {
+        // No snapshot can hold such a value.
+      }
+    }
+    return changes;
   }
 
   private static Optional<Object> another(Object value) {
@@ -147,7 +165,8 @@ class HashedFieldsTest {
     return value instanceof Boolean flag ? Optional.of(!flag) : Optional.empty();
   }
 
-  private static List<Change> ofRecord(String field, Record record) throws Exception {
+  private static List<Change> ofRecord(String field, Record record, Class<?> named)
+      throws Exception {
     RecordComponent[] components = record.getClass().getRecordComponents();
     Constructor<?> constructor =
         record
@@ -168,8 +187,7 @@ class HashedFieldsTest {
       if (!wraps && !components[i].isAnnotationPresent(Field.class)) {
         continue;
       }
-      String name =
-          wraps ? field : record.getClass().getSimpleName() + "." + components[i].getName();
+      String name = wraps ? field : named.getSimpleName() + "." + components[i].getName();
       for (Change change : changes(name, values[i])) {
         Object[] arguments = values.clone();
         arguments[i] = change.value();

@@ -5,9 +5,6 @@ import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
-import io.cairn.coordinator.checkpoint.value.Coded;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.NotStored;
 import io.cairn.coordinator.checkpoint.value.Reserved;
@@ -15,6 +12,8 @@ import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.codec.Schema.Level;
 import io.cairn.coordinator.codec.Schema.Member;
 import io.cairn.coordinator.codec.Schema.Shape;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.value.Coded;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.protocol.v1.AckRun;
 import java.lang.reflect.ParameterizedType;
@@ -233,7 +232,7 @@ final class SchemaBuilder {
       columns.add(new Member(field.getNumber(), field.getName(), shape, FIRST, ""));
     }
     int number = AckRun.INLINES_FIELD_NUMBER;
-    for (Member metric : fields(RecordFormat.of(SnapshotStats.class))) {
+    for (Member metric : fields(RecordFormat.of(ProtocolRecords.Stats.class))) {
       Shape shape = new Shape(metric.shape().type(), true, 0);
       columns.add(new Member(++number, metric.name(), shape, metric.level(), ""));
     }

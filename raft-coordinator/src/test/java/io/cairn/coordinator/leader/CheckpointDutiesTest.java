@@ -8,7 +8,7 @@ import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

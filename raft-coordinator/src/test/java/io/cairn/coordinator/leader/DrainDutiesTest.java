@@ -8,9 +8,9 @@ import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.protocol.CheckpointKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -89,8 +89,8 @@ class DrainDutiesTest {
     scenario.apply(
         new CheckpointEvent.AbortCheckpoint(
             Scenario.JOB,
-            new io.cairn.coordinator.checkpoint.value.CheckpointId(1),
-            io.cairn.coordinator.checkpoint.state.AbortReason.PERSON,
+            new io.cairn.coordinator.protocol.value.CheckpointId(1),
+            io.cairn.coordinator.protocol.AbortReason.PERSON,
             ""));
     assertEquals(List.of(), requested(scenario));
     scenario.elapse(CheckpointDuties.MIN_RETRY_MILLIS);

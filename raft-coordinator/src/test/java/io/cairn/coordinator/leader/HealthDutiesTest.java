@@ -13,17 +13,17 @@ import io.cairn.coordinator.checkpoint.member.Symptom;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.leader.agents.AgentTroubles;
 import io.cairn.coordinator.leader.agents.FailedLinks;
 import io.cairn.coordinator.progress.TaskCounters;
 import io.cairn.coordinator.progress.TaskHealth;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.sickness.FailurePlaces;
 import io.cairn.process.health.Reading;
 import java.io.IOException;
@@ -307,7 +307,7 @@ class HealthDutiesTest {
               s.job().attemptNumber(),
               s.placement().indexOf(agent),
               TaskPhase.DECLINED,
-              s.job().counters().lastCheckpoint(),
+              s.job().lastCheckpoint(),
               "its snapshot cannot be uploaded: denied"));
       pass(6);
     }

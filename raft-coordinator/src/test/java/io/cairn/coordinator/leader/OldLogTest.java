@@ -15,11 +15,6 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent;
-import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.JobFiles;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
@@ -36,6 +31,11 @@ import io.cairn.coordinator.leader.files.MetadataFiles;
 import io.cairn.coordinator.leader.files.OrphanSweep;
 import io.cairn.coordinator.leader.files.StorePaths;
 import io.cairn.coordinator.leader.files.StoreThreads;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.JobFiles;
+import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.replication.Await;
 import io.cairn.coordinator.replication.InMemoryReplicatedState;
 import io.cairn.coordinator.replication.SuspendableLeader;
@@ -198,7 +198,7 @@ class OldLogTest {
 
     assertTrue(ask(new OldLogEvent.JobsContinued("continue", "ada")).isAccepted());
     assertEquals(JobStatus.RESTARTING, job(1).status());
-    assertEquals(1_000_003, job(1).counters().lastCheckpoint().value());
+    assertEquals(1_000_003, job(1).lastCheckpoint().value());
     Await.until(
         "the checkpoint is published", () -> store.exists("jobs/1/checkpoints/3/_metadata"));
   }
@@ -338,7 +338,7 @@ class OldLogTest {
 
     Event submit = new JobEvent.SubmitJob("early", Samples.pipeline("other", 1));
     assertTrue(replica.propose(term, List.of(submit)).isCompletedExceptionally());
-    assertEquals(1, job(1).counters().lastCheckpoint().value());
+    assertEquals(1, job(1).lastCheckpoint().value());
     unreachable = false;
     awaitHeld();
   }
@@ -403,6 +403,6 @@ class OldLogTest {
     unreachable = true;
     lead();
 
-    Await.until("the next checkpoint begins", () -> job(1).counters().lastCheckpoint().value() > 2);
+    Await.until("the next checkpoint begins", () -> job(1).lastCheckpoint().value() > 2);
   }
 }

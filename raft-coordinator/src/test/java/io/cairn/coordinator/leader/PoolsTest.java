@@ -7,13 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Outcome;
+import io.cairn.coordinator.checkpoint.state.RequestContext;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -77,7 +78,9 @@ class PoolsTest {
     scenario.change(Setting.RETAINED, 2);
     long id = scenario.checkpoint(CheckpointKind.MANUAL);
     assertEquals(
-        "blue", scenario.job().existing(new CheckpointId(id)).settings().pool(), "for a restore");
+        "blue",
+        RequestContext.of(scenario.job().existing(new CheckpointId(id))).settings().pool(),
+        "for a restore");
   }
 
   @Test

@@ -15,20 +15,14 @@ import io.cairn.coordinator.checkpoint.member.Symptom;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.Attempt;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
@@ -39,6 +33,12 @@ import io.cairn.coordinator.leader.agents.FailedLinks;
 import io.cairn.coordinator.leader.agents.KeptSnapshots;
 import io.cairn.coordinator.leader.agents.TaskCopy;
 import io.cairn.coordinator.leader.agents.TaskKey;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
+import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.process.health.Reading;
 import io.cairn.protocol.FormatLevel;
 import java.util.HashMap;
@@ -172,7 +172,7 @@ public final class Scenario {
   /** Takes a whole checkpoint, and returns its id. */
   long checkpoint(CheckpointKind kind) {
     request(kind);
-    long id = job().counters().lastCheckpoint().value();
+    long id = job().lastCheckpoint().value();
     ack(id, allTasks());
     complete(id);
     return id;
@@ -364,7 +364,7 @@ public final class Scenario {
         0,
         List.of(path),
         stateBytes,
-        io.cairn.coordinator.checkpoint.value.InlineBytes.EMPTY);
+        io.cairn.coordinator.protocol.value.InlineBytes.EMPTY);
   }
 
   public void complete(long checkpoint) {

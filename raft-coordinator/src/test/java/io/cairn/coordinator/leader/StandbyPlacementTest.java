@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.AgentEvent;
 import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.leader.agents.TaskCopy;
 import io.cairn.coordinator.leader.agents.TaskKey;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -9,18 +9,18 @@ import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.member.MemberState;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.Attempt;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.Scenario;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.replication.AppliedListener;
 import io.cairn.coordinator.replication.Await;
 import io.cairn.protocol.v1.AgentHeartbeat;
@@ -165,7 +165,7 @@ final class LeaderSessionsTest {
     }
     leader.awaitFile(LeaderFixture.metadata(1));
     leader.awaitCheckpoint(1, CheckpointStatus.COMPLETED);
-    assertEquals(new CheckpointId(1), leader.job().counters().lastCheckpoint());
+    assertEquals(new CheckpointId(1), leader.job().lastCheckpoint());
     assertEquals(new Attempt(1), leader.job().attemptNumber());
   }
 

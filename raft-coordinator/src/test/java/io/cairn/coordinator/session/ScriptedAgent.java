@@ -1,9 +1,9 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.checkpoint.value.Attempt;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.leader.Scenario;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.replication.Await;
 import io.cairn.protocol.channel.ConnectionHandler;
 import io.cairn.protocol.channel.FramedClient;

@@ -3,8 +3,8 @@ package io.cairn.coordinator.sickness;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.coordinator.checkpoint.member.Symptom;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.leader.Scenario;
+import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.process.health.Reading;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.cairn.cli.state;
 
 import io.cairn.cli.offline.CheckpointAddress;
 import io.cairn.cli.offline.StoredCheckpoint;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.codec.StoredMetadata;
 import io.cairn.coordinator.leader.files.StorePaths;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.statereader.InspectException;
 import io.cairn.statereader.OperatorReader;
 import io.cairn.statereader.StoredOperator;

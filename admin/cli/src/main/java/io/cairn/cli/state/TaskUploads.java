@@ -2,10 +2,10 @@ package io.cairn.cli.state;
 
 import io.cairn.agent.OneLine;
 import io.cairn.agent.snapshot.Directories;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
-import io.cairn.coordinator.checkpoint.value.InlineBytes;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
+import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.protocol.value.InlineBytes;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.SegmentUploader;
 import io.cairn.storage.snapshot.StoredSnapshot;

@@ -1,13 +1,13 @@
 package io.cairn.coordinator.admin.commands;
 
-import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.codec.StoredMetadata;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.leader.files.StorePaths;
 import io.cairn.coordinator.leader.files.WholeFiles;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.StoreOwner;

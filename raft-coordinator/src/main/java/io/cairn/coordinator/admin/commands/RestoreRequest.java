@@ -1,17 +1,17 @@
 package io.cairn.coordinator.admin.commands;
 
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
-import io.cairn.coordinator.checkpoint.state.SavepointInfo;
 import io.cairn.coordinator.checkpoint.state.VersionStep;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Body.OptionalField;
 import io.cairn.coordinator.http.JobLookup;
 import io.cairn.coordinator.http.ProblemException;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.SavepointInfo;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,11 +1,11 @@
 package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.ClusterEvent;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.http.Json;
 import io.cairn.coordinator.http.ProblemException;
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.replication.Leadership;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.process.Repeated;

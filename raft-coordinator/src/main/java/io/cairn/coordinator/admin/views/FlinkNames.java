@@ -1,7 +1,7 @@
 package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.CheckpointInfo;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointState;
 
 /** Describes a checkpoint under the names of Flink's REST API. */
 final class FlinkNames {

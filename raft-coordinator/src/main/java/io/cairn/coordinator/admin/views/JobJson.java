@@ -13,7 +13,6 @@ import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
 import io.cairn.coordinator.checkpoint.state.JobScale;
@@ -23,13 +22,14 @@ import io.cairn.coordinator.checkpoint.state.Pace;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
-import io.cairn.coordinator.checkpoint.value.HashedMap;
 import io.cairn.coordinator.checkpoint.value.Pools;
 import io.cairn.coordinator.http.EmbeddedList;
 import io.cairn.coordinator.http.GraphInfos;
 import io.cairn.coordinator.http.Json;
 import io.cairn.coordinator.progress.FailingJob;
 import io.cairn.coordinator.progress.ShownNames;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.value.HashedMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -49,7 +49,7 @@ final class JobJson {
         open,
         job.counters().aborted(),
         open,
-        job.counters().lastCheckpoint().value(),
+        job.lastCheckpoint().value(),
         job.counters().restores().count());
   }
 

@@ -3,11 +3,11 @@ package io.cairn.coordinator.admin.views;
 import io.cairn.admin.answer.Listing;
 import io.cairn.admin.answer.SavepointInfo;
 import io.cairn.coordinator.checkpoint.rules.NameHistory;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.leader.files.StorePaths;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -22,7 +22,7 @@ final class SavepointJson {
         NameHistory.around(state, jobs.stream().map(JobState::id).collect(Collectors.toSet()));
     List<SavepointInfo> views = new ArrayList<>();
     for (JobState job : jobs) {
-      for (CheckpointState checkpoint : job.checkpoints().descendingValues()) {
+      for (CheckpointState checkpoint : job.checkpoints().all().descendingValues()) {
         var info = checkpoint.savepoint();
         boolean kept =
             checkpoint.status().isUnfinished() || checkpoint.status() == CheckpointStatus.COMPLETED;

@@ -2,9 +2,9 @@ package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
-import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
+import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import java.util.EnumSet;
 import org.jspecify.annotations.Nullable;
 

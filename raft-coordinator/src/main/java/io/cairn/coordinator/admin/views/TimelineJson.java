@@ -2,10 +2,8 @@ package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.admin.answer.TimelineInfo;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
-import io.cairn.coordinator.checkpoint.state.AbortCause;
+import io.cairn.coordinator.checkpoint.state.AbortTexts;
 import io.cairn.coordinator.checkpoint.state.CheckpointDigest;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Timeline;
@@ -13,6 +11,9 @@ import io.cairn.coordinator.checkpoint.state.TimelineEntry;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.progress.ShownNames;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -134,7 +135,7 @@ final class TimelineJson {
     SnapshotStats stats = digest.stats();
     AbortCause cause = digest.cause();
     CheckpointState summary = digest.summary();
-    String reason = cause == null ? "" : names.apply(cause.shown());
+    String reason = cause == null ? "" : names.apply(AbortTexts.of(cause));
     return new CheckpointInfo(
         digest.id().value(),
         digest.kind().name(),

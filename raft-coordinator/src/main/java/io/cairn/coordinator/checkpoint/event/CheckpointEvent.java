@@ -1,19 +1,19 @@
 package io.cairn.coordinator.checkpoint.event;
 
-import io.cairn.coordinator.checkpoint.snapshot.Ack;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
-import io.cairn.coordinator.checkpoint.state.AbortCause;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.SavepointName;
-import io.cairn.coordinator.checkpoint.value.Attempt;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.snapshot.Ack;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
+import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.List;
 
 /** An event about a job's checkpoints and savepoints, from the request to the deletion. */

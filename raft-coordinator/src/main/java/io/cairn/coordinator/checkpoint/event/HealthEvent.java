@@ -1,12 +1,13 @@
 package io.cairn.coordinator.checkpoint.event;
 
+import io.cairn.coordinator.checkpoint.member.Exclusion;
 import io.cairn.coordinator.checkpoint.member.Symptom;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.protocol.value.Attempt;
 
 /** An event with which the cluster goes around a sick agent, or takes that back. */
 public sealed interface HealthEvent extends Event {

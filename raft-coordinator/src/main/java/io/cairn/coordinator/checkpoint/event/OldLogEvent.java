@@ -1,14 +1,14 @@
 package io.cairn.coordinator.checkpoint.event;
 
 import io.cairn.coordinator.checkpoint.member.CounterFloors;
-import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.List;
 
 /** The steps by which a cluster recovers from a log that was restored from an old copy. */

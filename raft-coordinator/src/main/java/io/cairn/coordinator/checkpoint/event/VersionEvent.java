@@ -2,11 +2,11 @@ package io.cairn.coordinator.checkpoint.event;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
-import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.protocol.value.Attempt;
 import java.util.List;
 
 /** An event about an upgrade of a job, its probation, or the job's previous versions. */

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint.graph;
 
 import io.cairn.coordinator.checkpoint.value.Field;
+import io.cairn.coordinator.protocol.snapshot.TaskRows;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -29,7 +30,7 @@ public record JobGraph(
    * The maximum number of tasks in a job. The list that assigns that many tasks to worker processes
    * still fits into one log entry of 1 MiB.
    */
-  public static final int MAX_TASKS = 10_000;
+  public static final int MAX_TASKS = TaskRows.MAX_TASKS;
 
   /** Checks the graph. */
   public JobGraph {

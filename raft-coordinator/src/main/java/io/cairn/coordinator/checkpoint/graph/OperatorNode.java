@@ -1,11 +1,11 @@
 package io.cairn.coordinator.checkpoint.graph;
 
-import io.cairn.coordinator.checkpoint.value.Coded;
 import io.cairn.coordinator.checkpoint.value.Editable;
 import io.cairn.coordinator.checkpoint.value.Field;
-import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.protocol.value.Coded;
+import io.cairn.coordinator.protocol.value.Hash64;
 import java.util.regex.Pattern;
 
 /**

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.checkpoint.graph;
 
-import io.cairn.coordinator.checkpoint.value.Attempt;
-import io.cairn.coordinator.checkpoint.value.Hash64;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.Hash64;
 import org.pcollections.TreePMap;
 
 /**

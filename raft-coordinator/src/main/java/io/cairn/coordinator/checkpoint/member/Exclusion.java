@@ -1,9 +1,9 @@
 package io.cairn.coordinator.checkpoint.member;
 
-import io.cairn.coordinator.checkpoint.value.Coded;
 import io.cairn.coordinator.checkpoint.value.Field;
-import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.protocol.value.Coded;
+import io.cairn.coordinator.protocol.value.Hash64;
 
 /**
  * The decision that an agent gets no tasks while other agents have room. It outlives restarts of

@@ -1,8 +1,8 @@
 package io.cairn.coordinator.checkpoint.member;
 
 import io.cairn.coordinator.checkpoint.value.Editable;
-import io.cairn.coordinator.checkpoint.value.Hash64;
-import io.cairn.coordinator.checkpoint.value.HashedMap;
+import io.cairn.coordinator.protocol.value.Hash64;
+import io.cairn.coordinator.protocol.value.HashedMap;
 import org.jspecify.annotations.Nullable;
 
 /**

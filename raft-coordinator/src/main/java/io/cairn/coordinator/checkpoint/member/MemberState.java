@@ -1,9 +1,9 @@
 package io.cairn.coordinator.checkpoint.member;
 
 import io.cairn.coordinator.checkpoint.value.Field;
-import io.cairn.coordinator.checkpoint.value.Hash64;
-import io.cairn.coordinator.checkpoint.value.Hashed;
 import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.protocol.value.Hash64;
+import io.cairn.coordinator.protocol.value.Hashed;
 
 /**
  * A coordinator as the log describes it. Each address is the {@code host:port} at which others

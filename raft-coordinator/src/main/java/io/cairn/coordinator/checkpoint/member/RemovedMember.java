@@ -1,9 +1,9 @@
 package io.cairn.coordinator.checkpoint.member;
 
 import io.cairn.coordinator.checkpoint.value.Field;
-import io.cairn.coordinator.checkpoint.value.Hash64;
-import io.cairn.coordinator.checkpoint.value.Hashed;
 import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.protocol.value.Hash64;
+import io.cairn.coordinator.protocol.value.Hashed;
 
 /**
  * A coordinator that was removed. It is remembered because its process may still run or come back,

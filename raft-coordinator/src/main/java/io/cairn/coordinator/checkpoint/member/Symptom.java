@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.member;
 
-import io.cairn.coordinator.checkpoint.value.Coded;
+import io.cairn.coordinator.protocol.value.Coded;
 import java.util.Locale;
 
 /** A way in which a member of the cluster can be sick although it sends heartbeats. */

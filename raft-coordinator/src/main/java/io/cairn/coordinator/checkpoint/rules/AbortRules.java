@@ -1,13 +1,14 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
-import io.cairn.coordinator.checkpoint.state.AbortCause;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.Decision;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +40,14 @@ final class AbortRules {
    */
   static ClusterState abort(
       ClusterState state, JobId id, CheckpointState open, AbortCause cause, boolean storeOutage) {
-    ClusterState aborted = Ending.abort(state, id, open.id(), cause);
-    ClusterState counted = FailureRules.count(aborted, id, open, cause, storeOutage);
+    ClusterState next = ProtocolSteps.apply(state, id, new Decision.Abort(open.id(), cause));
+    return aborted(next, id, open, cause, storeOutage);
+  }
+
+  /** Applies the consequences for the job, after the protocol has aborted {@code open}. */
+  static ClusterState aborted(
+      ClusterState state, JobId id, CheckpointState open, AbortCause cause, boolean storeOutage) {
+    ClusterState counted = FailureRules.count(state, id, open, cause, storeOutage);
     JobChange change = JobChange.cutBy(counted, counted.existing(id), open.kind());
     ClusterState on = change == null ? counted : change.aborted(counted, open, cause);
     return JobRules.giveUpIfExhausted(SalvageRules.settle(on, id), id);
@@ -82,7 +89,7 @@ final class AbortRules {
 
   private static @Nullable Verdict refuse(
       ClusterState state, JobState job, CheckpointState open, AbortReason reason) {
-    boolean due = state.elapsedMillis() >= open.deadlineElapsedMillis(job.policy());
+    boolean due = state.elapsedMillis() >= job.deadlineElapsedMillis(open);
     return switch (reason) {
       case PERSON -> null;
       case TIMEOUT -> due ? null : Verdict.ignored(state, "its budget is not used up");

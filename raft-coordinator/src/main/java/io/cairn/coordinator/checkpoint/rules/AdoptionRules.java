@@ -3,20 +3,7 @@ package io.cairn.coordinator.checkpoint.rules;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent.AdoptedCheckpoint;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent.DeletedCheckpoint;
-import io.cairn.coordinator.checkpoint.snapshot.Ack;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotPhase;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
-import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
-import io.cairn.coordinator.checkpoint.snapshot.TaskRows;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
-import io.cairn.coordinator.checkpoint.state.CheckpointTally;
-import io.cairn.coordinator.checkpoint.state.Checkpoints;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobFiles;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
 import io.cairn.coordinator.checkpoint.state.JobScale;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
@@ -24,12 +11,15 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.JobVersions;
 import io.cairn.coordinator.checkpoint.state.OldLog;
+import io.cairn.coordinator.checkpoint.state.RequestContext;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
-import io.cairn.coordinator.checkpoint.state.SavepointInfo;
-import io.cairn.coordinator.checkpoint.value.Attempt;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
-import java.util.Collections;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.Recovery;
+import io.cairn.coordinator.protocol.SavepointInfo;
+import io.cairn.coordinator.protocol.snapshot.Ack;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -73,7 +63,7 @@ final class AdoptionRules {
       next =
           Objects.requireNonNullElse(Forgetting.makeRoom(state, newest.spec().name(), null), state);
     }
-    JobState job = withCheckpoints(state, emptied(known, newest), event.checkpoints());
+    JobState job = withCheckpoints(state, asAt(known, newest), event.checkpoints());
     next = next.withLastJob(Math.max(event.job().value(), next.lastJob()));
     next = next.withHistory(next.history().minusJob(known)).with(job);
     if (known.status() == JobStatus.CANCELLED) {
@@ -89,94 +79,62 @@ final class AdoptionRules {
         && stored.kind().isSavepoint() != stored.savepoint().isEmpty();
   }
 
-  /** Returns the job as it was at its newest checkpoint, but without any checkpoints. */
-  private static JobState emptied(JobState known, @Nullable AdoptedCheckpoint newest) {
+  /** Returns the job as it was at its newest checkpoint. */
+  private static JobState asAt(JobState known, @Nullable AdoptedCheckpoint newest) {
     if (newest == null || newest.acks().checkpoint().compareTo(known.newestCompleted()) < 0) {
-      return known.withCheckpoints(Checkpoints.EMPTY).withFiles(JobFiles.EMPTY);
+      return known;
     }
     // A job that has ended runs once more, because its sinks may not have committed the end.
     JobSavepoints.Stop stop =
         newest.kind().isSavepoint() ? new JobSavepoints.Stop(newest.savepoint(), "") : null;
-    return JobState.submitted(known.id(), newest.spec())
+    return ProtocolSteps.skipIds(
+            JobState.submitted(known.id(), newest.spec()), known.lastCheckpoint())
         .withCounters(known.counters())
         .withListOwner(known.listOwner())
         .withBadRecords(
             known.badRecords().stream()
                 .filter(each -> newest.spec().graph().operator(each.operator()) != null)
                 .toList())
-        .withNewestCompleted(newest.acks().checkpoint())
         .withDraining(newest.kind() == CheckpointKind.FINAL)
         .withSavepoints(new JobSavepoints(stop, null));
   }
 
   private static JobState withCheckpoints(
-      ClusterState state, JobState empty, List<AdoptedCheckpoint> stored) {
-    JobState job = empty;
-    CheckpointId last = job.counters().lastCheckpoint();
+      ClusterState state, JobState known, List<AdoptedCheckpoint> stored) {
     TreeMap<Attempt, JobSpec> writers = new TreeMap<>();
     for (AdoptedCheckpoint each : stored) {
-      job = job.with(completed(state, each));
-      last = Collections.max(List.of(last, each.acks().checkpoint()));
-      writers.put(each.acks().attempt(), each.spec().withPolicy(empty.spec().policy()));
+      writers.put(each.acks().attempt(), each.spec().withPolicy(known.spec().policy()));
     }
-    boolean oneVersion = writers.values().stream().allMatch(empty.spec()::equals);
-    job =
-        job.withVersions(oneVersion ? JobVersions.NONE : JobVersions.ofWriters(writers))
-            .withScale(JobScale.NONE)
-            .withFiles(JobFiles.of(job.checkpoints().values(), SegmentSet.EMPTY))
-            .withCounters(job.counters().withLastCheckpoint(last));
+    boolean oneVersion = writers.values().stream().allMatch(known.spec()::equals);
+    JobState job =
+        ProtocolSteps.adopt(state, known, stored.stream().map(AdoptionRules::stored).toList())
+            .withVersions(oneVersion ? JobVersions.NONE : JobVersions.ofWriters(writers))
+            .withScale(JobScale.NONE);
     return OldLogRules.held(state, job, writers.isEmpty() ? Attempt.NONE : writers.lastKey());
   }
 
-  private static CheckpointState completed(ClusterState state, AdoptedCheckpoint stored) {
-    List<Ack> acks = stored.acks().acks();
-    TaskRows.Edit rows = TaskRows.empty().edit(acks.size());
-    SegmentSet segments = SegmentSet.EMPTY;
-    long stateBytes = 0;
-    for (Ack ack : acks) {
-      rows.put(new TaskProgress(ack.task(), SnapshotPhase.ACKED, false, ack.handle(), ack.stats()));
-      stateBytes += ack.handle().stateBytes();
-      for (SegmentPath path : ack.handle().segments()) {
-        segments = segments.plus(path);
-      }
-    }
-    boolean savepoint = stored.kind().isSavepoint();
-    return new CheckpointState(
-        stored.acks().checkpoint(),
-        stored.kind(),
-        stored.acks().attempt(),
-        CheckpointId.NONE,
-        state.elapsedMillis(),
-        stored.requestedWallMillis(),
-        acks.size(),
-        stored.floors(),
-        CheckpointStatus.COMPLETED,
-        state.elapsedMillis(),
-        null,
-        CheckpointTally.ZERO.plusAcks(acks.size(), acks.size(), stateBytes, SnapshotStats.NONE),
-        rows.done(),
-        savepoint ? SegmentSet.EMPTY : segments,
-        stored.metadata(),
-        savepoint ? new SavepointInfo(stored.savepoint(), "", "") : null,
-        "",
-        stored.spec().policy());
+  private static Recovery.Stored stored(AdoptedCheckpoint found) {
+    return new Recovery.Stored(
+        found.acks().checkpoint(),
+        found.kind(),
+        found.acks().attempt(),
+        found.acks().acks(),
+        found.requestedWallMillis(),
+        found.metadata(),
+        found.kind().isSavepoint() ? new SavepointInfo(found.savepoint(), "", "") : null,
+        new RequestContext(found.floors(), found.spec().policy()));
   }
 
   /**
    * Forgets the checkpoints that lost entries have deleted, and cancels each job that would start
    * from a checkpoint which is gone. Such a job must have ended, or the deletion would have been
-   * refused. Missing metadata must not cause a deletion, so the remaining files become orphans.
+   * refused.
    */
   static ClusterState withoutDeleted(ClusterState state, List<DeletedCheckpoint> deleted) {
     ClusterState next = state;
     for (DeletedCheckpoint each : deleted) {
-      JobState job = next.job(each.job());
-      if (job != null && isCompleted(job, each.checkpoint())) {
-        JobFiles files = job.files().minusHolders(job.existing(each.checkpoint()).segments());
-        next =
-            next.with(
-                job.withCheckpoints(job.checkpoints().minus(each.checkpoint()))
-                    .withFiles(files.withCondemned(job.files().condemned())));
+      if (next.job(each.job()) != null) {
+        next = ProtocolSteps.apply(next, each.job(), new Recovery.Disown(each.checkpoint()));
       }
     }
     for (JobId id : state.jobs().entries().keySet()) {
@@ -198,8 +156,7 @@ final class AdoptionRules {
   }
 
   private static boolean isCompleted(@Nullable JobState job, CheckpointId id) {
-    CheckpointState checkpoint = job == null ? null : job.checkpoint(id);
-    return checkpoint != null && checkpoint.status() == CheckpointStatus.COMPLETED;
+    return job != null && job.checkpoints().isCompleted(id);
   }
 
   /** Only one job of a name runs at a time, so all but the last one must have ended. */

@@ -2,8 +2,6 @@ package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.failure.RestartBudget;
-import io.cairn.coordinator.checkpoint.state.AbortCause;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.AttemptStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -11,9 +9,12 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.Decision;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 
 /**
  * The rules for ending an attempt that has not failed, so that the next one is due at once. A
@@ -39,7 +40,7 @@ final class AttemptEnd {
 
   /** Counts no failure. Checkpoints that still wait for acks are aborted. */
   private static ClusterState end(ClusterState state, JobState job, AbortCause cause) {
-    ClusterState next = Ending.abortAll(state, job, open -> open.status().wantsAcks(), cause);
+    ClusterState next = ProtocolSteps.abortAll(state, job, Decision.Which.AWAITING_ACKS, cause);
     JobState waiting =
         next.existing(job.id())
             .withStatus(job.attempt() == null ? JobStatus.SUBMITTED : JobStatus.RESTARTING)

@@ -2,13 +2,8 @@ package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.failure.RestartBudget;
-import io.cairn.coordinator.checkpoint.state.AbortCause;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobCounters;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -16,12 +11,16 @@ import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.Decision;
+import io.cairn.coordinator.protocol.Refusal;
+import io.cairn.coordinator.protocol.StepResult;
+import io.cairn.coordinator.protocol.value.Attempt;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for starting an {@linkplain Attempt attempt} of a job. */
@@ -30,15 +29,14 @@ public final class AttemptRules {
 
   static Verdict start(ClusterState state, JobEvent.StartAttempt event) {
     JobState job = state.existing(event.job());
-    Verdict refusal = refuse(state, job, event);
+    StepResult begin =
+        ProtocolSteps.of(state, job, new Decision.BeginAttempt(event.expectedCompleted()));
+    Verdict refusal = refuse(state, job, event, begin.refusal());
     if (refusal != null) {
       return refusal;
     }
-    // A COMMITTING savepoint is not aborted. Its snapshots are already durable, so it may complete
-    // during the new attempt.
-    AbortCause cause = AbortCause.of(AbortReason.NEWER_ATTEMPT, "");
-    Predicate<CheckpointState> over = old -> old.kind().isProgress() || old.status().wantsAcks();
-    ClusterState cleared = Ending.abortAll(SlotRules.beforeStart(state), job, over, cause);
+    ClusterState ready = SlotRules.beforeStart(state);
+    ClusterState cleared = ProtocolSteps.take(ready, ready.existing(job.id()), begin);
     JobState now = cleared.existing(job.id());
     boolean replacesLive = now.status().hasLiveAttempt();
     Attempt number = now.counters().lastAttempt().next();
@@ -73,7 +71,7 @@ public final class AttemptRules {
   }
 
   private static @Nullable Verdict refuse(
-      ClusterState state, JobState job, JobEvent.StartAttempt event) {
+      ClusterState state, JobState job, JobEvent.StartAttempt event, @Nullable Refusal ofProtocol) {
     if (job.status().isEnded()) {
       return Verdict.rejected(state, Outcome.Code.STALE, job.id() + " has ended");
     }
@@ -93,7 +91,7 @@ public final class AttemptRules {
               + event.expectedAttempt()
               + " was expected");
     }
-    if (!job.newestCompleted().equals(event.expectedCompleted())) {
+    if (ofProtocol != null && ofProtocol.reason() == Refusal.Reason.OUTDATED) {
       return Verdict.rejected(
           state,
           Outcome.Code.STALE,
@@ -103,11 +101,10 @@ public final class AttemptRules {
               + event.expectedCompleted()
               + " was expected");
     }
-    for (CheckpointState open : job.unfinished()) {
-      if (open.status() == CheckpointStatus.COMMITTING && open.kind().isProgress()) {
-        return Verdict.conflict(
-            state, "checkpoint " + open.id() + " is COMMITTING; the attempt waits for it");
-      }
+    if (ofProtocol != null) {
+      return Verdict.conflict(
+          state,
+          "checkpoint " + ofProtocol.checkpoint() + " is COMMITTING; the attempt waits for it");
     }
     String misplaced = misplaced(state, job, event.placement());
     return misplaced == null ? null : Verdict.conflict(state, misplaced);

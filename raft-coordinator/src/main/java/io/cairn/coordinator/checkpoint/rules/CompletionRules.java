@@ -2,52 +2,65 @@ package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.failure.RestartBudget;
-import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
-import io.cairn.coordinator.checkpoint.state.AbortCause;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import java.util.function.Predicate;
+import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.Command;
+import io.cairn.coordinator.protocol.Decision;
+import io.cairn.coordinator.protocol.Refusal;
+import io.cairn.coordinator.protocol.StepResult;
+import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 
-/** The rules for completing a checkpoint once its metadata is durable. */
+/** Has the protocol complete a checkpoint whose metadata is durable, and reacts for the job. */
 final class CompletionRules {
   private CompletionRules() {}
 
   static Verdict durable(ClusterState state, CheckpointEvent.MetadataDurable event) {
+    CheckpointId id = event.checkpoint();
     JobState job = state.job(event.job());
-    CheckpointState open = job == null ? null : job.checkpoint(event.checkpoint());
-    if (job == null || open == null || open.status() != CheckpointStatus.COMMITTING) {
-      return Verdict.ignored(state, "checkpoint " + event.checkpoint() + " is not COMMITTING");
+    if (job == null) {
+      return notCommitting(state, id);
     }
-    if (event.length() <= 0) {
-      return Verdict.invalid(state, "the metadata is empty");
+    Command complete =
+        new Decision.Complete(
+            id,
+            new MetadataStamp(event.length(), event.crc32c()),
+            RetentionRules.of(state, job),
+            "checkpoint " + id + " completed");
+    StepResult step = ProtocolSteps.of(state, job, complete);
+    Refusal refusal = step.refusal();
+    if (refusal != null) {
+      return refusal.reason() == Refusal.Reason.EMPTY_METADATA
+          ? Verdict.invalid(state, "the metadata is empty")
+          : notCommitting(state, id);
     }
-    // COMMIT POINT: the log entry with this event completes the checkpoint. Unless it is a
-    // SAVEPOINT, sinks then commit up to it.
-    CheckpointState completed =
-        open.completed(state.elapsedMillis(), new MetadataStamp(event.length(), event.crc32c()));
-    if (!completed.kind().isProgress()) {
-      return SavepointRules.completed(state, job, completed);
-    }
-    JobState decided =
-        FailureRules.forget(job)
-            .with(completed)
-            .withNewestCompleted(completed.id())
-            .withSavepoints(job.savepoints().withoutForeignHandles())
-            .withCounters(
-                job.holdsState(completed) ? job.counters().plusCompleted() : job.counters())
-            .withBudget(new RestartBudget(0, job.budget().notBeforeElapsedMillis()));
-    ClusterState next = state.with(Retention.releaseIfUnpinned(decided, open.base()));
-    String why = "checkpoint " + completed.id() + " completed";
-    Predicate<CheckpointState> older =
-        other -> other.kind().isProgress() && other.id().compareTo(completed.id()) < 0;
-    next = Ending.abortAll(next, job, older, AbortCause.of(AbortReason.NEWER_COMPLETION, why));
-    next = Retention.subsume(next, job.id());
-    next = SinkRules.finalCompleted(next, job.id(), completed);
-    JobChange change = JobChange.cutBy(next, next.existing(job.id()), completed.kind());
+    CheckpointState completed = step.next().existing(id);
+    JobState counted =
+        job.holdsState(completed) ? job.withCounters(job.counters().plusCompleted()) : job;
+    return Verdict.accepted(
+        completed.kind().isProgress()
+            ? progressed(ProtocolSteps.take(state, forgiven(counted), step), job.id(), completed)
+            : JobRules.giveUpIfExhausted(ProtocolSteps.take(state, counted, step), job.id()));
+  }
+
+  private static Verdict notCommitting(ClusterState state, CheckpointId id) {
+    return Verdict.ignored(state, "checkpoint " + id + " is not COMMITTING");
+  }
+
+  /** A job that makes progress has its failures forgiven, and no longer needs its origin. */
+  private static JobState forgiven(JobState job) {
+    return FailureRules.forget(job)
+        .withSavepoints(job.savepoints().withoutForeignHandles())
+        .withBudget(new RestartBudget(0, job.budget().notBeforeElapsedMillis()));
+  }
+
+  /** The checkpoint may be the end of the job, the cut of a change, or the one to be salvaged. */
+  private static ClusterState progressed(ClusterState state, JobId id, CheckpointState completed) {
+    ClusterState next = SinkRules.finalCompleted(state, id, completed);
+    JobChange change = JobChange.cutBy(next, next.existing(id), completed.kind());
     next = change == null ? next : change.completed(next, completed);
-    return Verdict.accepted(SalvageRules.settle(next, job.id()));
+    return SalvageRules.settle(next, id);
   }
 }

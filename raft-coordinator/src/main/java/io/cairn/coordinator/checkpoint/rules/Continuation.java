@@ -1,6 +1,5 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.CommittedOutput;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
@@ -9,6 +8,8 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.protocol.CheckpointState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

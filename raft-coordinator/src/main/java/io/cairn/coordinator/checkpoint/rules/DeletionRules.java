@@ -1,15 +1,16 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.CommittedOutput;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.checkpoint.state.SavepointInfo;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.Cleanup;
+import io.cairn.coordinator.protocol.SavepointInfo;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,7 @@ final class DeletionRules {
             "%s restores checkpoint %s of %s until it has a completed checkpoint of its own"
                 .formatted(user.id(), checkpoint.id(), job.id()));
       }
-      next = Retention.subsume(next, job.id(), checkpoint);
+      next = ProtocolSteps.apply(next, job.id(), new Cleanup.Delete(checkpoint.id(), ""));
     }
     String loss = event.force() ? null : loss(state, next, job);
     return loss != null

@@ -35,12 +35,12 @@ public final class Dispatch {
     on(JobEvent.StartAttempt.class, ofJob(AttemptRules::start));
     on(JobEvent.TaskStatusUpdate.class, Dispatch::report);
     on(CheckpointEvent.CheckpointRequest.class, Dispatch::request);
-    on(CheckpointEvent.CheckpointComplete.class, AckRules::acknowledge);
-    on(CheckpointEvent.AckRun.class, AckRules::acknowledge);
+    on(CheckpointEvent.CheckpointComplete.class, ReportRules::acknowledge);
+    on(CheckpointEvent.AckRun.class, ReportRules::acknowledge);
     on(CheckpointEvent.MetadataDurable.class, CompletionRules::durable);
     on(CheckpointEvent.AbortCheckpoint.class, Dispatch::abort);
     on(CheckpointEvent.SinkCommitted.class, SinkRules::committed);
-    on(CheckpointEvent.FilesDeleted.class, Retention::deleted);
+    on(CheckpointEvent.FilesDeleted.class, RetentionRules::deleted);
     on(CheckpointEvent.FilesMissing.class, MissingRules::found);
     on(MemberEvent.MemberDescribed.class, MemberRules::describe);
     on(MemberEvent.MemberRemoved.class, MemberRules::remove);
@@ -154,7 +154,7 @@ public final class Dispatch {
 
   private static Verdict report(ClusterState state, JobEvent.TaskStatusUpdate event) {
     return event.phase().isOfCheckpoint()
-        ? CheckpointRules.report(state, event)
+        ? ReportRules.report(state, event)
         : TaskRules.report(state, event);
   }
 

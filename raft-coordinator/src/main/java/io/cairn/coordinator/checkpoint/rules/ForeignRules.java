@@ -61,13 +61,10 @@ final class ForeignRules {
     JobId id = new JobId(raised.lastJob() + 1);
     JobState submitted = ListOwners.inheriting(state, JobState.submitted(id, event.spec()));
     JobState begun =
-        submitted
+        ProtocolSteps.skipIds(submitted, from.checkpoint())
             .withSavepoints(JobSavepoints.NONE.withForeign(from))
-            .withCounters(
-                submitted
-                    .counters()
-                    .withLastCheckpoint(from.checkpoint())
-                    .withLastAttempt(from.attempt()));
+            .withCounters(submitted.counters().withLastAttempt(from.attempt()));
+
     return Verdict.accepted(raised.withLastJob(id.value()).with(begun), id.value());
   }
 

@@ -4,10 +4,11 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.CommittedOutput;
 import io.cairn.coordinator.checkpoint.state.ForgottenName;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.value.HashedMap;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.Pools;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.value.HashedMap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -57,7 +58,8 @@ final class Forgetting {
       if (job.status().isEnded()
           && !job.id().equals(origin)
           && job.files().condemned().size() == 0
-          && job.checkpoints().live().values().stream().noneMatch(SavepointRules::hasFiles)) {
+          && job.checkpoints().live().values().stream()
+              .noneMatch(CheckpointState::hasOwnDirectory)) {
         candidates.add(job);
       }
     }

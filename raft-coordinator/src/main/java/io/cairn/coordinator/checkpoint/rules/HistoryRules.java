@@ -1,12 +1,16 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.snapshot.TaskRows;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.History;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.Cleanup;
+import io.cairn.coordinator.protocol.StepResult;
+import io.cairn.coordinator.protocol.value.CheckpointId;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Keeps the {@link History} of ended checkpoints within its limits. The history holds a summary of
@@ -16,12 +20,48 @@ import java.util.Map;
 final class HistoryRules {
   private HistoryRules() {}
 
+  /** Returns whether an effect of the protocol has ended its checkpoint. */
+  static boolean isEnd(StepResult.Effect effect) {
+    return effect instanceof StepResult.Aborted || effect instanceof StepResult.Subsumed;
+  }
+
+  /**
+   * Adds a checkpoint that has just ended, and trims the history.
+   *
+   * @param later the later effects of the same step. The job's state already shows them, but the
+   *     history must decide as if they had not happened yet, so that old logs keep their hashes
+   */
+  static ClusterState remember(
+      ClusterState state, JobId job, CheckpointState ended, List<StepResult.Effect> later) {
+    History history =
+        state.history().plus(state.existing(job), ended, id -> has(later, id, HistoryRules::isEnd));
+    return trim(
+        state.withHistory(history),
+        entry ->
+            entry.job().equals(job)
+                && has(later, entry.checkpoint(), StepResult.Released.class::isInstance));
+  }
+
+  private static boolean has(
+      List<StepResult.Effect> effects, CheckpointId id, Predicate<StepResult.Effect> kind) {
+    for (StepResult.Effect effect : effects) {
+      if (effect.checkpoint().id().equals(id) && kind.test(effect)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   static ClusterState trim(ClusterState state) {
+    return trim(state, entry -> false);
+  }
+
+  private static ClusterState trim(ClusterState state, Predicate<History.Entry> spared) {
     ClusterState next = state;
     while (next.history().rows() > History.MAX_ROWS) {
       next = dropRows(next, next.history().detailed().firstKey());
     }
-    return next.history().others().size() > History.MAX_OTHERS ? dropOldest(next) : next;
+    return next.history().others().size() > History.MAX_OTHERS ? dropOldest(next, spared) : next;
   }
 
   /**
@@ -47,11 +87,9 @@ final class HistoryRules {
 
   private static ClusterState dropRows(ClusterState state, History.Entry entry) {
     ClusterState next = state.withHistory(state.history().withoutRows(entry));
-    JobState job = next.job(entry.job());
-    CheckpointState checkpoint = job == null ? null : job.checkpoint(entry.checkpoint());
-    return job == null || checkpoint == null
+    return next.job(entry.job()) == null
         ? next
-        : next.with(job.with(checkpoint.withTasks(TaskRows.empty())));
+        : ProtocolSteps.apply(next, entry.job(), new Cleanup.DropRows(entry.checkpoint()));
   }
 
   /**
@@ -61,7 +99,7 @@ final class HistoryRules {
    * A user may delete a savepoint long after it was taken, and it is then among the oldest entries
    * at once. Without this exception, it could be forgotten before its files are removed.
    */
-  private static ClusterState dropOldest(ClusterState state) {
+  private static ClusterState dropOldest(ClusterState state, Predicate<History.Entry> spared) {
     for (Map.Entry<History.Entry, History.Entry> each : state.history().others().entrySet()) {
       History.Entry entry = each.getKey();
       JobState job = state.job(entry.job());
@@ -69,10 +107,9 @@ final class HistoryRules {
       if (job == null || checkpoint == null) {
         return state.withHistory(state.history().minus(entry));
       }
-      if (checkpoint.segments().size() == 0 && !SavepointRules.hasFiles(checkpoint)) {
-        return state
-            .withHistory(state.history().minus(entry))
-            .with(job.withCheckpoints(job.checkpoints().minus(checkpoint.id())));
+      StepResult forgotten = ProtocolSteps.of(state, job, new Cleanup.Forget(entry.checkpoint()));
+      if (forgotten.refusal() == null && !spared.test(entry)) {
+        return ProtocolSteps.take(state.withHistory(state.history().minus(entry)), job, forgotten);
       }
     }
     return state;

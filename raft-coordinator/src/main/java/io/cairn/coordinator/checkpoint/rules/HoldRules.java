@@ -1,16 +1,17 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AgentKill;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.AttemptStatus;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Outcome;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.Recovery;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -155,12 +156,6 @@ public final class HoldRules {
    * the status SUBSUMED, so their files will be deleted.
    */
   static ClusterState backTo(ClusterState state, JobState job, CheckpointId to) {
-    ClusterState next = state.with(job.withNewestCompleted(to));
-    for (CheckpointState newer : job.retained()) {
-      if (newer.id().compareTo(to) > 0) {
-        next = Retention.subsume(next, job.id(), newer);
-      }
-    }
-    return next;
+    return ProtocolSteps.take(state, job, ProtocolSteps.of(state, job, new Recovery.GoBack(to)));
   }
 }

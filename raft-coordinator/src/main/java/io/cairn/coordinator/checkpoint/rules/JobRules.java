@@ -5,18 +5,19 @@ import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.failure.RestartBudget;
 import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.state.AbortCause;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.AttemptStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.StopMode;
-import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.Decision;
+import io.cairn.coordinator.protocol.value.Attempt;
 import java.util.Set;
 
 /**
@@ -38,7 +39,7 @@ final class JobRules {
   /** Fails the attempt in these failover regions only, or in all regions if the set is empty. */
   static ClusterState failAttempt(
       ClusterState state, JobState job, AbortCause cause, Set<Integer> down) {
-    ClusterState next = Ending.abortAll(state, job, open -> open.status().wantsAcks(), cause);
+    ClusterState next = ProtocolSteps.abortAll(state, job, Decision.Which.AWAITING_ACKS, cause);
     ClusterState failed =
         failed(
             next,
@@ -142,7 +143,7 @@ final class JobRules {
   /** Ends the job permanently, and aborts all its unfinished checkpoints. */
   static ClusterState end(ClusterState state, JobState job, JobStatus how, String reason) {
     AbortCause cause = AbortCause.of(AbortReason.JOB_ENDED, reason);
-    ClusterState next = Ending.abortAll(state, job, any -> true, cause);
+    ClusterState next = ProtocolSteps.abortAll(state, job, Decision.Which.ALL, cause);
     JobState now = next.existing(job.id());
     AttemptState attempt = now.attempt();
     JobState ended =

@@ -2,15 +2,15 @@ package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.CutReturn;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.PreviousVersion;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.VersionHistory;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 
 /**
  * The rules for the cuts that a job keeps for a rollback. A <em>cut</em> is the checkpoint from
@@ -62,7 +62,7 @@ public final class KeptCuts {
     if (job.versions().history().previous().isEmpty()) {
       return due;
     }
-    for (CheckpointState checkpoint : Retention.surplus(job)) {
+    for (CheckpointState checkpoint : RetentionRules.of(state, job).surplus(job.checkpoints())) {
       long until = untilElapsedMillis(job, checkpoint.id());
       if (until > state.elapsedMillis() || !keeps(state, job, checkpoint.id())) {
         due = Math.min(due, until);
@@ -74,6 +74,6 @@ public final class KeptCuts {
   static Verdict expired(ClusterState state, VersionEvent.CutExpired event) {
     return dueElapsedMillis(state, state.existing(event.job())) > state.elapsedMillis()
         ? Verdict.ignored(state, "no cut of " + event.job() + " has expired")
-        : Verdict.accepted(Retention.subsume(state, event.job()));
+        : Verdict.accepted(RetentionRules.subsume(state, event.job()));
   }
 }

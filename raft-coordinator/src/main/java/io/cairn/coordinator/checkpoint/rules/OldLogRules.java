@@ -6,21 +6,23 @@ import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.OfJob;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent;
 import io.cairn.coordinator.checkpoint.member.CounterFloors;
-import io.cairn.coordinator.checkpoint.state.AbortCause;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.AttemptStatus;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.OldLog;
 import io.cairn.coordinator.checkpoint.state.Placement;
+import io.cairn.coordinator.checkpoint.state.RequestContext;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
-import io.cairn.coordinator.checkpoint.value.Attempt;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.Decision;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -89,7 +91,7 @@ public final class OldLogRules {
     Upgrade upgrade = job.versions().inProgress();
     ClusterState next =
         upgrade == null ? state : UpgradeRules.rollBack(state, job, upgrade, REASON);
-    next = Ending.abortAll(next, next.existing(id), open -> open.status().wantsAcks(), CAUSE);
+    next = ProtocolSteps.abortAll(next, next.existing(id), Decision.Which.AWAITING_ACKS, CAUSE);
     return next.with(held(next, next.existing(id), job.attemptNumber()));
   }
 
@@ -134,13 +136,12 @@ public final class OldLogRules {
     }
     ClusterState next = state;
     for (JobId id : state.jobs().entries().keySet()) {
-      next = Ending.abortAll(next, next.existing(id), any -> true, CAUSE);
+      next = ProtocolSteps.abortAll(next, next.existing(id), Decision.Which.ALL, CAUSE);
       JobState job = next.existing(id);
-      CheckpointId last =
-          new CheckpointId(job.counters().lastCheckpoint().value() + CHECKPOINT_GAP);
-      next = next.with(job.withCounters(job.counters().withLastCheckpoint(last)));
+      CheckpointId last = new CheckpointId(job.lastCheckpoint().value() + CHECKPOINT_GAP);
+      next = next.with(ProtocolSteps.skipIds(job, last));
       for (CheckpointState stored : job.completed()) {
-        next = next.withFloors(stored.floors());
+        next = next.withFloors(RequestContext.of(stored).floors());
       }
     }
     next = AdoptionRules.withoutDeleted(next, event.deleted());

@@ -2,15 +2,16 @@ package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.state.AbortCause;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.checkpoint.state.AbortTexts;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobScale;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,7 +114,8 @@ public record PendingRescale(@Override JobState job, int formatLevel) implements
     if (!waitsForCut()) {
       return state;
     }
-    return cancelAndRestart(state, "checkpoint " + cut.id() + " was aborted, " + cause.shown());
+    return cancelAndRestart(
+        state, "checkpoint " + cut.id() + " was aborted, " + AbortTexts.of(cause));
   }
 
   private ClusterState cancelAndRestart(ClusterState state, String why) {

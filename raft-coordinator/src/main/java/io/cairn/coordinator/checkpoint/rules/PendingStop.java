@@ -1,13 +1,14 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.api.SinceLevel;
-import io.cairn.coordinator.checkpoint.state.AbortCause;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.checkpoint.state.AbortTexts;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
 import org.jspecify.annotations.Nullable;
 
 /** A request to stop a job with a savepoint. It stays in force if the job restarts. */
@@ -51,7 +52,7 @@ public record PendingStop(@Override JobState job, JobSavepoints.Stop stop) imple
     JobState later =
         job.withSavepoints(
             job.savepoints().withStop(stop.notBefore(state.elapsedMillis() + pause)));
-    String reason = "not stopped yet: the savepoint was aborted, " + cause.shown();
+    String reason = "not stopped yet: the savepoint was aborted, " + AbortTexts.of(cause);
     return StopRules.goOn(state.with(later), later, reason);
   }
 }

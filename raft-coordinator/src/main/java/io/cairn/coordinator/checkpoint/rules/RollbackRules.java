@@ -2,10 +2,6 @@ package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
-import io.cairn.coordinator.checkpoint.state.AbortCause;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.CutReturn;
 import io.cairn.coordinator.checkpoint.state.FormerVersion;
@@ -22,11 +18,15 @@ import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
 import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
 import io.cairn.coordinator.checkpoint.state.VersionHistory;
 import io.cairn.coordinator.checkpoint.state.VersionStep;
-import io.cairn.coordinator.checkpoint.value.Attempt;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
-import java.util.Collections;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.Decision;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -227,13 +227,11 @@ public final class RollbackRules {
       ClusterState state, JobState job, Upgrade upgrade, CutReturn back) {
     // A COMMITTING checkpoint is aborted too, because its completion would end the probation.
     ClusterState next =
-        Ending.abortAll(state, job, open -> open.kind().isProgress(), AttemptEnd.REPLACED);
+        ProtocolSteps.abortAll(state, job, Decision.Which.PROGRESS, AttemptEnd.REPLACED);
     JobState now = next.existing(job.id());
     // The ids that user code sees must increase, even from the cut of another job.
-    CheckpointId last =
-        Collections.max(List.of(now.counters().lastCheckpoint(), back.origin().savepoint()));
     now =
-        now.withCounters(now.counters().withLastCheckpoint(last))
+        ProtocolSteps.skipIds(now, back.origin().savepoint())
             .withReasonAt(
                 "returns to the cut of version " + upgrade.request().step().returnsTo(),
                 state.wallMillis());
@@ -293,7 +291,7 @@ public final class RollbackRules {
     }
     AbortCause cause = AbortCause.of(AbortReason.NEWER_ATTEMPT, reason);
     // COMMIT POINT: a COMMITTING checkpoint is aborted too, so none of the bad version can follow.
-    ClusterState next = Ending.abortAll(state, job, open -> open.kind().isProgress(), cause);
+    ClusterState next = ProtocolSteps.abortAll(state, job, Decision.Which.PROGRESS, cause);
     next = AttemptEnd.withReason(next, next.existing(job.id()), reason, cause);
     next = HoldRules.backTo(next, next.existing(job.id()), version.cut());
     JobState old = next.existing(job.id()).withVersion(version.spec()).withBadRecords(List.of());
@@ -301,7 +299,7 @@ public final class RollbackRules {
         old.versions()
             .with(leaving(state, job, version))
             .returnedTo(version, job.existing(version.cut()).attempt());
-    next = Retention.subsume(next.with(old.withVersions(versions)), job.id());
+    next = RetentionRules.subsume(next.with(old.withVersions(versions)), job.id());
     return Verdict.accepted(next, job.id().value());
   }
 

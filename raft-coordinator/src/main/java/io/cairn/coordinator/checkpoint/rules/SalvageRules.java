@@ -2,18 +2,20 @@ package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.failure.RestartBudget;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotPhase;
-import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
-import io.cairn.coordinator.checkpoint.state.AbortCause;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.Command;
+import io.cairn.coordinator.protocol.Decision;
+import io.cairn.coordinator.protocol.StepResult;
+import io.cairn.coordinator.protocol.Taking;
+import io.cairn.coordinator.protocol.value.Attempt;
+import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The rules for salvaging a checkpoint whose {@linkplain Attempt attempt} has failed. To salvage a
@@ -49,14 +51,16 @@ final class SalvageRules {
       if (!open.status().wantsAcks()) {
         continue;
       }
-      String obstacle = obstacle(job, open);
-      if (obstacle == null) {
+      JobState now = next.existing(job.id());
+      StepResult salvage =
+          ProtocolSteps.of(next, now, new Taking.Salvage(open.id(), cause.detail()));
+      if (salvage.refusal() == null) {
         waits = true;
-        JobState now = next.existing(job.id());
-        next = next.with(now.with(open.withSalvage(cause.detail())));
+        next = ProtocolSteps.take(next, now, salvage);
       } else {
-        String why = cause.detail() + "; it cannot be salvaged: " + obstacle;
-        next = Ending.abort(next, job.id(), open.id(), cause.withDetail(why));
+        String why = cause.detail() + "; it cannot be salvaged: " + obstacle(job, open);
+        Command abort = new Decision.Abort(open.id(), cause.withDetail(why));
+        next = ProtocolSteps.apply(next, job.id(), abort);
       }
     }
     if (!waits) {
@@ -77,24 +81,14 @@ final class SalvageRules {
         : Math.max(0, state.elapsedMillis() - newest.endedElapsedMillis());
   }
 
-  private static @Nullable String obstacle(JobState job, CheckpointState open) {
+  /** Words why the protocol has refused to salvage a checkpoint. */
+  private static String obstacle(JobState job, CheckpointState open) {
     if (!open.kind().isProgress()) {
       return "no attempt restores a " + open.kind();
     }
-    int missing = 0;
-    int first = AbortCause.NO_TASK;
-    for (int task = open.taskCount() - 1; task >= 0; task--) {
-      TaskProgress row = open.tasks().get(task);
-      if (row == null || row.phase() == SnapshotPhase.STARTED) {
-        missing++;
-        first = task;
-      }
-    }
-    if (missing == 0) {
-      return null;
-    }
-    String others = missing == 1 ? "" : " and " + (missing - 1) + " more";
-    return job.spec().graph().taskName(first) + others + " had no local snapshot yet";
+    List<Integer> missing = open.tasksWithoutSnapshot();
+    String others = missing.size() == 1 ? "" : " and " + (missing.size() - 1) + " more";
+    return job.spec().graph().taskName(missing.get(0)) + others + " had no local snapshot yet";
   }
 
   /**

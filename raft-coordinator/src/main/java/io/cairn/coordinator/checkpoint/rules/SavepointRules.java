@@ -2,22 +2,24 @@ package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Outcome;
-import io.cairn.coordinator.checkpoint.state.SavepointInfo;
 import io.cairn.coordinator.checkpoint.state.SavepointName;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.Cleanup;
+import io.cairn.coordinator.protocol.Command;
+import io.cairn.coordinator.protocol.SavepointInfo;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The rules for savepoints. They limit the number of savepoints and check their names. They also
- * cover stopping a job with a savepoint, completing a savepoint, and deleting one.
+ * cover stopping a job with a savepoint, and deleting one.
  */
 public final class SavepointRules {
 
@@ -41,11 +43,6 @@ public final class SavepointRules {
     return null;
   }
 
-  /** Returns whether this is a savepoint whose files may still exist. */
-  static boolean hasFiles(CheckpointState checkpoint) {
-    return checkpoint.kind().isSavepoint() && checkpoint.status() != CheckpointStatus.DISCARDED;
-  }
-
   private static boolean isKept(CheckpointState checkpoint) {
     return checkpoint.status().isUnfinished() || checkpoint.status() == CheckpointStatus.COMPLETED;
   }
@@ -64,7 +61,7 @@ public final class SavepointRules {
     }
     int ofJob = stop == null ? 0 : 1;
     for (CheckpointState checkpoint : job.checkpoints().live().values()) {
-      ofJob += hasFiles(checkpoint) ? 1 : 0;
+      ofJob += checkpoint.hasOwnDirectory() ? 1 : 0;
     }
     if (ofJob >= state.limits().savepoints()) {
       return Verdict.rejected(
@@ -89,7 +86,7 @@ public final class SavepointRules {
     long rows = 0;
     for (JobState job : state.jobs().values()) {
       for (CheckpointState checkpoint : job.checkpoints().live().values()) {
-        rows += hasFiles(checkpoint) ? checkpoint.taskCount() : 0;
+        rows += checkpoint.hasOwnDirectory() ? checkpoint.taskCount() : 0;
       }
     }
     return rows;
@@ -148,35 +145,21 @@ public final class SavepointRules {
   }
 
   /**
-   * Completes a savepoint of a job that keeps running. Such a savepoint is independent of the job's
-   * other checkpoints, so it neither subsumes nor aborts any of them. Sinks commit nothing for it,
-   * and a restart of the job does not restore it.
-   */
-  static Verdict completed(ClusterState state, JobState job, CheckpointState completed) {
-    JobState next = job.with(completed).withCounters(job.counters().plusCompleted());
-    return Verdict.accepted(JobRules.giveUpIfExhausted(state.with(next), job.id()));
-  }
-
-  /**
    * Deletes a savepoint at a user's request. It becomes SUBSUMED, and the leader then deletes its
    * files, starting with the metadata.
    */
   static Verdict delete(ClusterState state, CheckpointEvent.SavepointDeleted event) {
     JobState job = state.existing(event.job());
     CheckpointState savepoint = named(job, event.name());
-    SavepointInfo info = savepoint == null ? null : savepoint.savepoint();
-    if (savepoint == null || info == null) {
+    if (savepoint == null) {
       return Verdict.notFound(state, job.id() + " has no savepoint " + event.name());
     }
     String use = inUse(state, job, savepoint);
     if (use != null) {
       return Verdict.conflict(state, "savepoint " + event.name() + " " + use);
     }
-    CheckpointState condemned =
-        savepoint.withStatus(CheckpointStatus.SUBSUMED).withSavepoint(info.deletedBy(event.who()));
-    return Verdict.accepted(
-        Ending.remember(state.with(job.with(condemned)), job.id(), condemned),
-        savepoint.id().value());
+    Command delete = new Cleanup.Delete(savepoint.id(), event.who());
+    return Verdict.accepted(ProtocolSteps.apply(state, job.id(), delete), savepoint.id().value());
   }
 
   private static @Nullable String inUse(

@@ -63,7 +63,7 @@ final class SettingsRules {
             differences);
     ClusterState next =
         state.with(job.withSchedule(now)).withSettings(state.settings().plus(change));
-    next = Retention.subsume(next, job.id());
+    next = RetentionRules.subsume(next, job.id());
     return Verdict.accepted(JobRules.giveUpIfExhausted(next, job.id()), change.number());
   }
 

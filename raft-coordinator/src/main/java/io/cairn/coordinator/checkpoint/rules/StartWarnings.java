@@ -1,17 +1,17 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.CommittedOutput;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
-import io.cairn.coordinator.checkpoint.state.SavepointInfo;
-import io.cairn.coordinator.checkpoint.value.Attempt;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.Pools;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.SavepointInfo;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -2,15 +2,16 @@ package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import io.cairn.coordinator.checkpoint.state.AbortCause;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.Decision;
 
 /**
  * The rules for a job that is on its way to its end, and for a user who withdraws a request to stop
@@ -47,7 +48,7 @@ public final class StopRules {
     String reason = "the stop was taken back" + (who.isEmpty() ? "" : " by " + who);
     AbortCause cause = new AbortCause(AbortReason.PERSON, reason, AbortCause.NO_TASK, who);
     ClusterState next = state.with(job.withSavepoints(job.savepoints().withStop(null)));
-    next = Ending.abortAll(next, job, open -> open.kind() == CheckpointKind.FINAL_SAVEPOINT, cause);
+    next = ProtocolSteps.abortAll(next, job, Decision.Which.FINAL_SAVEPOINTS, cause);
     ClusterState on = goOn(next, next.existing(job.id()), reason);
     return Verdict.accepted(SalvageRules.settle(on, job.id()));
   }

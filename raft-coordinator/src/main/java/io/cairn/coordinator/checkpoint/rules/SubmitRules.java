@@ -2,8 +2,6 @@ package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
@@ -16,6 +14,8 @@ import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.state.VersionHistory;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for submitting a job. */
@@ -145,14 +145,10 @@ public final class SubmitRules {
    */
   private static JobState begun(ClusterState state, JobState submitted, RestoreOrigin origin) {
     CheckpointState savepoint = state.existing(origin.job()).existing(origin.savepoint());
-    return submitted
+    return ProtocolSteps.skipIds(submitted, savepoint.id())
         .withSavepoints(
             new JobSavepoints(
                 null, origin.unproven(state.members().format() >= SinceLevel.DROPPED_STATES)))
-        .withCounters(
-            submitted
-                .counters()
-                .withLastCheckpoint(savepoint.id())
-                .withLastAttempt(savepoint.attempt()));
+        .withCounters(submitted.counters().withLastAttempt(savepoint.attempt()));
   }
 }

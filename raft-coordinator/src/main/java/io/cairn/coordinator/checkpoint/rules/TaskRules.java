@@ -4,8 +4,6 @@ import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import io.cairn.coordinator.checkpoint.state.AbortCause;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.AttemptStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -13,9 +11,11 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -16,13 +16,12 @@ import io.cairn.coordinator.checkpoint.member.LeaderChange;
 import io.cairn.coordinator.checkpoint.member.MemberChange;
 import io.cairn.coordinator.checkpoint.member.MemberDirectory;
 import io.cairn.coordinator.checkpoint.setting.SettingsChange;
-import io.cairn.coordinator.checkpoint.state.AbortCause;
+import io.cairn.coordinator.checkpoint.state.AbortTexts;
 import io.cairn.coordinator.checkpoint.state.AgentKill;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointDigest;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
@@ -32,6 +31,8 @@ import io.cairn.coordinator.checkpoint.state.TimelineEntry.Kind;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.CheckpointState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -252,7 +253,9 @@ public final class TimelineRules implements Transitions {
       return;
     }
     String what =
-        cause == null ? " was slow, and took " + span(millis) : " was aborted, " + cause.shown();
+        cause == null
+            ? " was slow, and took " + span(millis)
+            : " was aborted, " + AbortTexts.of(cause);
     entries.add(
         entry(Kind.CHECKPOINT, "checkpoint " + checkpoint.id() + what)
             .about(job)
@@ -261,7 +264,7 @@ public final class TimelineRules implements Transitions {
 
   private static long usualMillis(JobState job) {
     long[] recent =
-        StreamSupport.stream(job.checkpoints().descendingValues().spliterator(), false)
+        StreamSupport.stream(job.checkpoints().all().descendingValues().spliterator(), false)
             .filter(CheckpointState::wasCompleted)
             .limit(COMPARED)
             .mapToLong(CheckpointState::durationMillis)

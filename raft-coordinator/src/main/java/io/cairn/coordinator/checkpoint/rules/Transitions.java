@@ -6,9 +6,9 @@ import io.cairn.coordinator.checkpoint.member.Exclusion;
 import io.cairn.coordinator.checkpoint.member.MemberDirectory;
 import io.cairn.coordinator.checkpoint.setting.SettingsChange;
 import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.protocol.CheckpointState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -104,17 +104,14 @@ public interface Transitions {
   private void compareJob(@Nullable JobState before, JobState after) {
     if (before == null) {
       after.checkpoints().values().forEach(checkpoint -> checkpoint(after, checkpoint));
-    } else if (before.checkpoints().sum(true) != after.checkpoints().sum(true)) {
+    } else if (before.checkpoints().all().sum(true) != after.checkpoints().all().sum(true)) {
       for (CheckpointState old : before.checkpoints().live().values()) {
         CheckpointState now = after.checkpoint(old.id());
         if (now != null && now.status() != old.status()) {
           checkpoint(after, now);
         }
       }
-      after
-          .checkpoints()
-          .since(before.counters().lastCheckpoint())
-          .forEach(fresh -> checkpoint(after, fresh));
+      after.checkpoints().since(before.lastCheckpoint()).forEach(fresh -> checkpoint(after, fresh));
     }
     job(before, after);
   }

@@ -6,9 +6,6 @@ import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
-import io.cairn.coordinator.checkpoint.state.AbortCause;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.CutReturn;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
@@ -21,8 +18,12 @@ import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
 import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.Decision;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -164,7 +165,7 @@ final class UpgradeRules {
     CutReturn back = upgrade.toCut();
     if (back != null) {
       JobState returned = RollbackRules.returned(state, job.withVersions(versions), upgrade, back);
-      return Retention.subsume(state.with(returned), job.id());
+      return RetentionRules.subsume(state.with(returned), job.id());
     }
     if (state.hasLevel(RuleLevel.ROLLBACK)) {
       RestoreOrigin begun = upgrade.wasEnded() ? job.savepoints().origin() : null;
@@ -179,7 +180,7 @@ final class UpgradeRules {
     }
     ClusterState next = state.with(job.withVersions(versions).withBadRecords(List.of()));
     next = request.settings().isEmpty() ? next : withSettings(next, job, upgrade);
-    return Retention.subsume(next, job.id());
+    return RetentionRules.subsume(next, job.id());
   }
 
   /** A version that has reached the end of its input has processed all of it. */
@@ -235,6 +236,6 @@ final class UpgradeRules {
   }
 
   private static ClusterState abortCheckpoints(ClusterState state, JobState job, AbortCause cause) {
-    return Ending.abortAll(state, job, open -> open.kind().isProgress(), cause);
+    return ProtocolSteps.abortAll(state, job, Decision.Which.PROGRESS, cause);
   }
 }

@@ -7,10 +7,7 @@ import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.OfJob;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.CutReturn;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -19,8 +16,11 @@ import io.cairn.coordinator.checkpoint.state.Probation;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
 import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,7 +107,7 @@ public final class UpgradeSteps {
 
   private static ClusterState cutting(ClusterState state, JobState job, Upgrade upgrade) {
     // No checkpoint may begin after the cut, so the cut is the last one.
-    CheckpointState cut = job.existing(job.counters().lastCheckpoint());
+    CheckpointState cut = job.existing(job.lastCheckpoint());
     if (cut.cause() != null) {
       boolean hangs = cut.abort() == AbortReason.TIMEOUT && isFreeToSwitch(state, job);
       String obstacle = hangs ? obstacle(state, job, upgrade) : null;
@@ -212,7 +212,7 @@ public final class UpgradeSteps {
 
   /** Watches the new version. {@link TaskRules} rolls back at once if one of its tasks fails. */
   private static ClusterState starting(ClusterState state, JobState job, Upgrade upgrade) {
-    CheckpointState last = job.checkpoint(job.counters().lastCheckpoint());
+    CheckpointState last = job.checkpoint(job.lastCheckpoint());
     AbortReason abort = last == null ? null : last.abort();
     if (last != null
         && abort != null

@@ -1,9 +1,9 @@
 package io.cairn.coordinator.checkpoint.setting;
 
-import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.Field;
-import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.Hash64;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;

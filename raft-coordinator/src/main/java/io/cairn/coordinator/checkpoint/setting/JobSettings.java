@@ -1,7 +1,7 @@
 package io.cairn.coordinator.checkpoint.setting;
 
-import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.Pools;
+import io.cairn.coordinator.protocol.value.Hash64;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.checkpoint.setting;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.value.Coded;
+import io.cairn.coordinator.protocol.value.Coded;
 import java.util.EnumMap;
 import java.util.Map;
 

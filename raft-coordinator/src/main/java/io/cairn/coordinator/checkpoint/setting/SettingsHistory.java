@@ -1,7 +1,7 @@
 package io.cairn.coordinator.checkpoint.setting;
 
-import io.cairn.coordinator.checkpoint.value.Hash64;
-import io.cairn.coordinator.checkpoint.value.HashedMap;
+import io.cairn.coordinator.protocol.value.Hash64;
+import io.cairn.coordinator.protocol.value.HashedMap;
 
 /**
  * The last {@link #MAX_CHANGES} changes of settings in the cluster.

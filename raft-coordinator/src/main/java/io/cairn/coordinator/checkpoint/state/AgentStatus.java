@@ -1,7 +1,7 @@
 package io.cairn.coordinator.checkpoint.state;
 
-import io.cairn.coordinator.checkpoint.value.Coded;
 import io.cairn.coordinator.checkpoint.value.Field;
+import io.cairn.coordinator.protocol.value.Coded;
 
 /**
  * The status of an agent, which is a worker process that runs tasks. Each run of that process is

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.checkpoint.state;
 
-import io.cairn.coordinator.checkpoint.value.Attempt;
-import io.cairn.coordinator.checkpoint.value.Coded;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.Coded;
 
 /** The status of a job's {@linkplain Attempt attempt}. See docs/internals/state-machines.md. */
 public enum AttemptStatus implements Coded {

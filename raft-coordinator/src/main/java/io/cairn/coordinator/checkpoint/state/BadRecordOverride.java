@@ -1,9 +1,9 @@
 package io.cairn.coordinator.checkpoint.state;
 
-import io.cairn.coordinator.checkpoint.value.Coded;
 import io.cairn.coordinator.checkpoint.value.Field;
-import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.protocol.value.Coded;
+import io.cairn.coordinator.protocol.value.Hash64;
 
 /**
  * A user's choice of what one operator does with bad records. A bad record is one that the operator

@@ -2,7 +2,8 @@ package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,14 +2,19 @@ package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.member.CounterFloors;
-import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
-import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
-import io.cairn.coordinator.checkpoint.snapshot.TaskRows;
-import io.cairn.coordinator.checkpoint.value.Attempt;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Field;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.CheckpointTally;
+import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
+import io.cairn.coordinator.protocol.snapshot.SegmentSet;
+import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
+import io.cairn.coordinator.protocol.snapshot.TaskProgress;
+import io.cairn.coordinator.protocol.snapshot.TaskRows;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
@@ -145,7 +150,7 @@ public record CheckpointDigest(
         0,
         requestedWallMillis,
         taskCount,
-        new CounterFloors(0, 0),
+        new RequestContext(new CounterFloors(0, 0), null),
         CheckpointStatus.DISCARDED,
         durationMillis,
         cause,
@@ -154,8 +159,7 @@ public record CheckpointDigest(
         SegmentSet.EMPTY,
         new MetadataStamp(cause == null ? 1 : 0, 0),
         null,
-        "",
-        null);
+        "");
   }
 
   long bytes() {

@@ -1,8 +1,10 @@
 package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.api.SinceLevel;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.value.CheckpointId;
+import java.util.function.Predicate;
 import org.pcollections.TreePMap;
 
 /**
@@ -73,20 +75,12 @@ public record History(
     return new History(ofEachJob, TreePMap.empty(), TreePMap.empty(), 0, 0);
   }
 
-  /**
-   * Returns whether the checkpoint belongs in the history, because it is SUBSUMED, ABORTED or
-   * DISCARDED.
-   */
-  public static boolean belongs(CheckpointState checkpoint) {
-    return !checkpoint.status().isUnfinished() && checkpoint.status() != CheckpointStatus.COMPLETED;
-  }
-
   /** Adds all ended checkpoints of a job that is not in the history yet. */
   public History plusJob(JobState job) {
     History next = this;
     int newer = 0;
-    for (CheckpointState checkpoint : job.checkpoints().descendingValues()) {
-      if (belongs(checkpoint)) {
+    for (CheckpointState checkpoint : job.checkpoints().all().descendingValues()) {
+      if (checkpoint.status().hasEnded()) {
         Entry entry = Entry.of(job.id(), checkpoint);
         next = next.plus(entry, checkpoint.tasks().size());
         next = ++newer > ofEachJob ? next.releasing(entry) : next;
@@ -101,16 +95,18 @@ public record History(
    * protection. If the added checkpoint is even older, the added one stays unprotected instead.
    * Finding the affected checkpoint takes about 20 steps, and is done once for each added
    * checkpoint.
+   *
+   * @param notYet the checkpoints that have ended in the same step, and are added after this one
    */
-  public History plus(JobState job, CheckpointState terminal) {
+  public History plus(JobState job, CheckpointState terminal, Predicate<CheckpointId> notYet) {
     Entry entry = Entry.of(job.id(), terminal);
     History next = plus(entry, terminal.tasks().size());
     if (ofEachJob == 0) {
       return next.releasing(entry);
     }
     int newer = 0;
-    for (CheckpointState checkpoint : job.checkpoints().descendingValues()) {
-      if (belongs(checkpoint) && ++newer > ofEachJob) {
+    for (CheckpointState checkpoint : job.checkpoints().all().descendingValues()) {
+      if (checkpoint.status().hasEnded() && !notYet.test(checkpoint.id()) && ++newer > ofEachJob) {
         boolean older = terminal.id().compareTo(checkpoint.id()) < 0;
         return next.releasing(older ? entry : Entry.of(job.id(), checkpoint));
       }
@@ -146,7 +142,7 @@ public record History(
   public History minusJob(JobState job) {
     History next = this;
     for (CheckpointState checkpoint : job.checkpoints().values()) {
-      next = belongs(checkpoint) ? next.minus(Entry.of(job.id(), checkpoint)) : next;
+      next = checkpoint.status().hasEnded() ? next.minus(Entry.of(job.id(), checkpoint)) : next;
     }
     return next;
   }

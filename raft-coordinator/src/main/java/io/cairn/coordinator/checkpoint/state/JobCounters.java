@@ -4,19 +4,17 @@ import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.failure.FailureGap;
 import io.cairn.coordinator.checkpoint.failure.FailureHistory;
 import io.cairn.coordinator.checkpoint.failure.Restores;
-import io.cairn.coordinator.checkpoint.value.Attempt;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Editable;
 import io.cairn.coordinator.checkpoint.value.Field;
-import io.cairn.coordinator.checkpoint.value.Hash64;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.Hash64;
 
 /**
- * The id counters and totals of a job. The totals cover the job's whole life, including checkpoints
- * that are no longer remembered.
+ * The attempt counter and the totals of a job. The totals cover the job's whole life, including
+ * checkpoints that are no longer remembered.
  *
  * <p>A value that is "not hashed" is left out of the hash by which replicas compare their states.
  *
- * @param lastCheckpoint newest checkpoint id allocated
  * @param lastAttempt newest {@linkplain Attempt attempt} number allocated
  * @param completed the number of completed checkpoints
  * @param aborted the number of aborted checkpoints
@@ -31,7 +29,6 @@ import io.cairn.coordinator.checkpoint.value.Hash64;
  */
 @Editable
 public record JobCounters(
-    @Field(8) CheckpointId lastCheckpoint,
     @Field(9) Attempt lastAttempt,
     @Field(10) long completed,
     @Field(11) long aborted,
@@ -53,7 +50,6 @@ public record JobCounters(
   /** The counters of a new job. */
   public static final JobCounters ZERO =
       new JobCounters(
-          CheckpointId.NONE,
           Attempt.NONE,
           0,
           0,
@@ -82,7 +78,7 @@ public record JobCounters(
   }
 
   void addTo(Hash64 hash) {
-    hash.add(lastCheckpoint.value()).add(lastAttempt.value());
+    hash.add(lastAttempt.value());
     hash.add(completed).add(aborted).add(restarts);
   }
 }

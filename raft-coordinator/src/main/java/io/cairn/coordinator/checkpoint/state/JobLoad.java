@@ -1,7 +1,7 @@
 package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.value.Field;
-import io.cairn.coordinator.checkpoint.value.Hash64;
+import io.cairn.coordinator.protocol.value.Hash64;
 import java.util.List;
 
 /**

@@ -4,20 +4,22 @@ import io.cairn.coordinator.checkpoint.failure.RestartBudget;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
-import io.cairn.coordinator.checkpoint.value.Attempt;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.value.Editable;
 import io.cairn.coordinator.checkpoint.value.Field;
-import io.cairn.coordinator.checkpoint.value.Hash64;
-import io.cairn.coordinator.checkpoint.value.HashedWithTexts;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.NotStored;
 import io.cairn.coordinator.checkpoint.value.Reserved;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.JobCheckpoints;
+import io.cairn.coordinator.protocol.JobFiles;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.protocol.value.Hash64;
+import io.cairn.coordinator.protocol.value.HashedWithTexts;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,11 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param draining whether a user has asked the job to stop as if its input had ended
  * @param attempt the newest attempt, or null before the first
  * @param budget how many attempts have failed in a row, and when the next attempt is due
- * @param counters the allocated ids and the totals
- * @param newestCompleted the newest COMPLETED checkpoint; it is always retained
- * @param checkpoints the unfinished, retained and ended checkpoints, by id
- * @param files the job's snapshot files in the blob store: those that are needed, and those that
- *     are waiting to be deleted
+ * @param counters the newest attempt number and the totals
+ * @param checkpoints the checkpoints and their files, which only the protocol changes
  * @param schedule the checkpoint settings in force; the specification holds only the initial ones
  * @param savepoints the savepoint or checkpoint that the job started from, any request to stop with
  *     a savepoint, and the state of its rescaling
@@ -58,9 +57,7 @@ public record JobState(
     @NotStored("a record of its own follows") @Nullable AttemptState attempt,
     @Field RestartBudget budget,
     @Field JobCounters counters,
-    @Field(13) CheckpointId newestCompleted,
-    @NotStored("records of their own follow") Checkpoints checkpoints,
-    @NotStored("computed from the checkpoints and the records of segments") JobFiles files,
+    @Field JobCheckpoints checkpoints,
     @Field CheckpointSchedule schedule,
     @Field JobSavepoints savepoints,
     @Field(value = 50, level = 7) List<BadRecordOverride> badRecords,
@@ -80,9 +77,7 @@ public record JobState(
         null,
         RestartBudget.FRESH,
         JobCounters.ZERO,
-        CheckpointId.NONE,
-        Checkpoints.EMPTY,
-        JobFiles.EMPTY,
+        JobCheckpoints.EMPTY,
         CheckpointSchedule.of(spec.policy()),
         JobSavepoints.NONE,
         List.of(),
@@ -96,6 +91,27 @@ public record JobState(
    */
   public JobSettings policy() {
     return schedule.policy();
+  }
+
+  /** Returns the newest checkpoint id that was allocated. */
+  public CheckpointId lastCheckpoint() {
+    return checkpoints.lastId();
+  }
+
+  /** Returns the newest COMPLETED checkpoint. It is always retained. */
+  public CheckpointId newestCompleted() {
+    return checkpoints.newestCompleted();
+  }
+
+  /** Returns the snapshot files that are needed, and those that are waiting to be deleted. */
+  public JobFiles files() {
+    return checkpoints.files();
+  }
+
+  /** Returns the cluster's elapsed time at which a checkpoint times out. */
+  public long deadlineElapsedMillis(CheckpointState open) {
+    long deadline = open.requestedElapsedMillis() + policy().get(Setting.TIMEOUT_MILLIS);
+    return deadline < 0 ? Long.MAX_VALUE : deadline;
   }
 
   /** Returns the pool in which the job's tasks are placed. */
@@ -132,8 +148,8 @@ public record JobState(
 
   /** Returns the newest completed checkpoint as users see it, which is NONE if it holds nothing. */
   public CheckpointId newestWithState() {
-    CheckpointState newest = checkpoint(newestCompleted);
-    return newest == null || holdsState(newest) ? newestCompleted : CheckpointId.NONE;
+    CheckpointState newest = checkpoint(newestCompleted());
+    return newest == null || holdsState(newest) ? newestCompleted() : CheckpointId.NONE;
   }
 
   /** Returns the specification of the version that took a checkpoint, with the parallelism then. */
@@ -176,7 +192,7 @@ public record JobState(
    */
   public CheckpointId continuesFrom() {
     CutReturn back = versions.starting() == null ? null : versions.returning();
-    return back == null ? newestCompleted : back.checkpointOf(id);
+    return back == null ? newestCompleted() : back.checkpointOf(id);
   }
 
   /** Returns the number of the newest attempt, or NONE before the first. */
@@ -196,17 +212,17 @@ public record JobState(
 
   /** Returns the checkpoint, which must exist. */
   public CheckpointState existing(CheckpointId checkpointId) {
-    return Objects.requireNonNull(checkpoints.get(checkpointId));
+    return checkpoints.existing(checkpointId);
   }
 
   /** Returns the checkpoints that are REQUESTING, EXECUTING or COMMITTING, oldest first. */
   public List<CheckpointState> unfinished() {
-    return withStatus(CheckpointStatus::isUnfinished);
+    return checkpoints.unfinished();
   }
 
   /** Returns the COMPLETED checkpoints, including savepoints, oldest first. */
   public List<CheckpointState> completed() {
-    return withStatus(status -> status == CheckpointStatus.COMPLETED);
+    return checkpoints.completed();
   }
 
   /**
@@ -214,7 +230,7 @@ public record JobState(
    * their number, apart from the cuts that are kept for a rollback.
    */
   public List<CheckpointState> retained() {
-    return completed().stream().filter(checkpoint -> !checkpoint.kind().isSavepoint()).toList();
+    return checkpoints.retained();
   }
 
   /**
@@ -234,27 +250,13 @@ public record JobState(
    * deleted.
    */
   public List<CheckpointState> discardable() {
-    return withStatus(
-        status -> status == CheckpointStatus.SUBSUMED || status == CheckpointStatus.ABORTED);
+    return checkpoints.discardable();
   }
 
   /** Returns the highest id up to which every checkpoint has been completed or aborted. */
   public CheckpointId settled() {
     List<CheckpointState> open = unfinished();
-    return open.isEmpty()
-        ? counters.lastCheckpoint()
-        : new CheckpointId(open.get(0).id().value() - 1);
-  }
-
-  /** Returns the checkpoints with a matching status. DISCARDED checkpoints are never returned. */
-  private List<CheckpointState> withStatus(Predicate<CheckpointStatus> wanted) {
-    List<CheckpointState> found = new ArrayList<>();
-    for (CheckpointState checkpoint : checkpoints.live().values()) {
-      if (wanted.test(checkpoint.status())) {
-        found.add(checkpoint);
-      }
-    }
-    return found;
+    return open.isEmpty() ? lastCheckpoint() : new CheckpointId(open.get(0).id().value() - 1);
   }
 
   public JobState withScale(JobScale now) {
@@ -283,14 +285,10 @@ public record JobState(
         : withCounters(counters.withStatusSinceWallMillis(wallMillis));
   }
 
-  public JobState with(CheckpointState checkpoint) {
-    return withCheckpoints(checkpoints.plus(checkpoint));
-  }
-
   @Override
   public boolean mayHaveTexts() {
     return !reason.isEmpty()
-        || checkpoints.sum(true) != checkpoints.sum(false)
+        || checkpoints.all().sum(true) != checkpoints.all().sum(false)
         || versions.upgrade() != null
         || !scaling.equals(Scaling.NONE);
   }
@@ -311,10 +309,12 @@ public record JobState(
     if (budget.excused() > 0) {
       hash.add("excused").add(budget.excused());
     }
-    counters.addTo(hash);
-    hash.add(newestCompleted.value()).add(checkpoints.sum(withTexts)).add(files.condemned().sum());
-    if (files.missing().size() > 0) {
-      hash.add("missing").add(files.missing().sum());
+    counters.addTo(hash.add(lastCheckpoint().value()));
+    hash.add(newestCompleted().value())
+        .add(checkpoints.all().sum(withTexts))
+        .add(files().condemned().sum());
+    if (files().missing().size() > 0) {
+      hash.add("missing").add(files().missing().sum());
     }
     if (!schedule.equals(CheckpointSchedule.of(spec.policy()))) {
       schedule.addTo(hash);

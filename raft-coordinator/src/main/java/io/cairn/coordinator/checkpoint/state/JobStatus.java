@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.state;
 
-import io.cairn.coordinator.checkpoint.value.Coded;
+import io.cairn.coordinator.protocol.value.Coded;
 
 /** The status of a job. See docs/internals/state-machines.md. */
 public enum JobStatus implements Coded {

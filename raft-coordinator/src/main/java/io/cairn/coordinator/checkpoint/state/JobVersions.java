@@ -1,11 +1,13 @@
 package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.Field;
-import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.NotStored;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.JobCheckpoints;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.Hash64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -129,12 +131,12 @@ public record JobVersions(
   }
 
   /** Returns whether the former versions that these checkpoints need leave no room for another. */
-  public boolean isFull(Checkpoints checkpoints) {
+  public boolean isFull(JobCheckpoints checkpoints) {
     return needed(checkpoints).values().stream().mapToLong(FormerVersion::estimatedBytes).sum()
         > MAX_FORMER_BYTES;
   }
 
-  private SortedMap<Attempt, FormerVersion> needed(Checkpoints checkpoints) {
+  private SortedMap<Attempt, FormerVersion> needed(JobCheckpoints checkpoints) {
     SortedMap<Attempt, FormerVersion> needed = new TreeMap<>();
     for (CheckpointState checkpoint : checkpoints.values()) {
       FormerVersion version = of(checkpoint.attempt());

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.checkpoint.state;
 
-import io.cairn.coordinator.checkpoint.value.Coded;
 import io.cairn.coordinator.checkpoint.value.Field;
+import io.cairn.coordinator.protocol.value.Coded;
 
 /** The result of applying one event of the Raft log to the replicated state. */
 public sealed interface Outcome {

@@ -2,6 +2,7 @@ package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.Setting;
+import io.cairn.coordinator.protocol.CheckpointState;
 import java.util.Locale;
 
 /**
@@ -58,7 +59,7 @@ public record Pace(
       int count = 0;
       long millis = 0;
       long cost = 0;
-      for (CheckpointState checkpoint : job.checkpoints().descendingValues()) {
+      for (CheckpointState checkpoint : job.checkpoints().all().descendingValues()) {
         if (checkpoint.wasCompleted() && checkpoint.kind().isProgress()) {
           millis = Math.max(millis, checkpoint.durationMillis());
           cost += checkpoint.tally().stats().costMicros();

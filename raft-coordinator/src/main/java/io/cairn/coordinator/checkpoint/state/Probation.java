@@ -3,7 +3,7 @@ package io.cairn.coordinator.checkpoint.state;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.value.Field;
-import io.cairn.coordinator.checkpoint.value.Hash64;
+import io.cairn.coordinator.protocol.value.Hash64;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Set;

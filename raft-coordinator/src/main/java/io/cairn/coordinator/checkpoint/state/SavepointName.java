@@ -1,7 +1,7 @@
 package io.cairn.coordinator.checkpoint.state;
 
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.regex.Pattern;
 
 /** The rules for the names and directories of savepoints. */

@@ -2,8 +2,8 @@ package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.value.Editable;
 import io.cairn.coordinator.checkpoint.value.Field;
-import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.protocol.value.Hash64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.checkpoint.state;
 
-import io.cairn.coordinator.checkpoint.value.Coded;
 import io.cairn.coordinator.checkpoint.value.Field;
+import io.cairn.coordinator.protocol.value.Coded;
 
 /** How a job is to stop. */
 public enum StopMode implements Coded {

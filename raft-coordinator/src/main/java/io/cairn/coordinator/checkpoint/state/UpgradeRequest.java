@@ -2,9 +2,9 @@ package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.value.Field;
-import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.protocol.value.Hash64;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.state;
 
-import io.cairn.coordinator.checkpoint.value.Coded;
+import io.cairn.coordinator.protocol.value.Coded;
 
 /** How far the upgrade of a job has come. See docs/internals/state-machines.md. */
 public enum UpgradeStatus implements Coded {

@@ -1,5 +1,10 @@
 package io.cairn.coordinator.checkpoint.value;
 
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.protocol.value.Hash64;
+import io.cairn.coordinator.protocol.value.Hashed;
+
 /**
  * The state of a task in its job's current {@linkplain Attempt attempt}. This state exists once the
  * task has sent its first status update.

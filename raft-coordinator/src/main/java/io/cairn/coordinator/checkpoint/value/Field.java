@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.value;
 
+import io.cairn.coordinator.protocol.value.Coded;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;

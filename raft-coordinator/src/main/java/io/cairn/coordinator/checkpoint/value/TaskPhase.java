@@ -1,5 +1,7 @@
 package io.cairn.coordinator.checkpoint.value;
 
+import io.cairn.coordinator.protocol.value.Coded;
+
 /**
  * A phase that a task reports. The first three phases concern the task's current run, which is part
  * of an attempt of its job. The other three concern a checkpoint.

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.value;
 
-import java.nio.charset.StandardCharsets;
+import io.cairn.coordinator.protocol.value.Utf8;
 
 /** The length limits of texts that are stored in the replicated state. */
 public final class Text {
@@ -25,18 +25,7 @@ public final class Text {
    * UTF-8.
    */
   public static String cut(String text, int maxBytes) {
-    if (text.length() <= maxBytes / 3) {
-      return text;
-    }
-    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    if (bytes.length <= maxBytes) {
-      return text;
-    }
-    int end = maxBytes;
-    while (end > 0 && (bytes[end] & 0xc0) == 0x80) {
-      end--;
-    }
-    return new String(bytes, 0, end, StandardCharsets.UTF_8);
+    return Utf8.cut(text, maxBytes);
   }
 
   public static String name(String what, String text) {

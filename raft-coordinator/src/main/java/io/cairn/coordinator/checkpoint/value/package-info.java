@@ -1,6 +1,6 @@
 /**
  * The ids, hashes and annotations that the rest of the state machine is built from. Begin with
- * {@link io.cairn.coordinator.checkpoint.value.Hashed} and {@link
+ * {@link io.cairn.coordinator.protocol.value.Hashed} and {@link
  * io.cairn.coordinator.checkpoint.value.Field}.
  */
 @NullMarked

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.leader.agents;
 
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.Map;
 import java.util.Set;
 

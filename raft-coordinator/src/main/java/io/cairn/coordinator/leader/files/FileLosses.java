@@ -1,10 +1,10 @@
 package io.cairn.coordinator.leader.files;
 
 import io.cairn.admin.answer.ReplicaInfo.UnreadableFile;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

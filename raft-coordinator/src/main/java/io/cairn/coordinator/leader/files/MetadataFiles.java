@@ -1,7 +1,7 @@
 package io.cairn.coordinator.leader.files;
 
-import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
 import io.cairn.coordinator.codec.MetadataCodec;
+import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;

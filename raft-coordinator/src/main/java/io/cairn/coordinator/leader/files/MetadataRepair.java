@@ -1,9 +1,9 @@
 package io.cairn.coordinator.leader.files;
 
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.codec.MetadataCodec;
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.StoreTrouble;
 import java.io.IOException;

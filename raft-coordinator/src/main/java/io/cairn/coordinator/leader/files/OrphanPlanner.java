@@ -1,16 +1,16 @@
 package io.cairn.coordinator.leader.files;
 
-import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.leader.files.OrphanPlan.JobSpace;
 import io.cairn.coordinator.leader.files.OrphanPlan.Kept;
 import io.cairn.coordinator.leader.files.OrphanPlan.Orphan;
 import io.cairn.coordinator.leader.files.OrphanPlan.Why;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.storage.blob.BlobInfo;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -173,7 +173,7 @@ final class OrphanPlanner {
   }
 
   private static boolean isUnknown(JobState job, CheckpointId id) {
-    return id.value() < 1 || id.value() > job.counters().lastCheckpoint().value();
+    return id.value() < 1 || id.value() > job.lastCheckpoint().value();
   }
 
   private static @Nullable SegmentPath parse(BlobInfo file) {

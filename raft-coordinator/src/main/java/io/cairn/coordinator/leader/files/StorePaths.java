@@ -1,10 +1,10 @@
 package io.cairn.coordinator.leader.files;
 
-import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.SavepointInfo;
 import io.cairn.coordinator.checkpoint.state.SavepointName;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.SavepointInfo;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 
 /**
  * The paths of files in the blob store, relative to its root. Agents use the same layout when they

@@ -2,9 +2,9 @@ package io.cairn.coordinator.replication.node;
 
 import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.snapshot.Ack;
-import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.state.Outcome;
+import io.cairn.coordinator.protocol.snapshot.Ack;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

@@ -1,9 +1,0 @@
-/**
- * The snapshots of tasks in a checkpoint: their locations, phases and metrics. A checkpoint stores
- * them in compact rows, because it may have many thousands of tasks. Begin with {@link
- * io.cairn.coordinator.checkpoint.snapshot.TaskRows}.
- */
-@NullMarked
-package io.cairn.coordinator.checkpoint.snapshot;
-
-import org.jspecify.annotations.NullMarked;
