@@ -1,0 +1,75 @@
+package io.cairn.coordinator.checker;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The bounds within which the checker tries every order.
+ *
+ * @param tasks the length of the pipeline, from its source to its sink
+ * @param attempts how often the job may be started
+ * @param checkpoints how many checkpoints may be requested in all
+ * @param concurrent how many of them may be unfinished at once
+ * @param features what may happen besides periodic checkpoints, timeouts and restarts
+ */
+public record Scope(
+    String name, int tasks, int attempts, int checkpoints, int concurrent, Set<Feature> features) {
+  /** The scopes of {@code mvn verify}. */
+  public static final List<Scope> SMALL =
+      List.of(
+          of("core", 2, 3, 2),
+          of("savepoints", 2, 2, 2, Feature.SAVEPOINTS, Feature.FORGETTING),
+          of("cuts", 2, 2, 2, Feature.CUTS),
+          of("salvage", 2, 2, 1, Feature.SALVAGE),
+          of("going back", 2, 3, 1, Feature.GOING_BACK),
+          of("adoption", 2, 2, 1, Feature.ADOPTION),
+          of("adoption of savepoints", 2, 1, 1, Feature.ADOPTION, Feature.SAVEPOINTS),
+          of("files", 1, 3, 1, Feature.MISSING_FILES, Feature.CARELESS_TASKS),
+          of("files of savepoints", 1, 2, 1, Feature.CARELESS_TASKS, Feature.SAVEPOINTS));
+
+  /** The scopes of the night. */
+  public static final List<Scope> LARGE =
+      List.of(
+          of("four checkpoints", 2, 4, 2),
+          of("three attempts", 3, 3, 3),
+          new Scope("three tasks", 3, 2, 3, 2, Set.of()),
+          of("savepoints", 2, 3, 2, Feature.SAVEPOINTS),
+          of("cuts", 2, 3, 2, Feature.CUTS),
+          of("salvage", 2, 2, 2, Feature.SALVAGE),
+          of("going back", 2, 4, 1, Feature.GOING_BACK),
+          of("adoption", 2, 3, 1, Feature.ADOPTION),
+          of("files", 2, 3, 2, Feature.MISSING_FILES, Feature.CARELESS_TASKS));
+
+  /** A part of the protocol that has moves of its own. */
+  public enum Feature {
+    /** A user takes savepoints of the running job, and deletes them. */
+    SAVEPOINTS,
+    /** A rescale or a stop halts the source at a cut, and may be taken back. */
+    CUTS,
+    /** Snapshots are local before they are uploaded, and an attempt may fail in between. */
+    SALVAGE,
+    /** Two checkpoints are retained, and a user may go back to the older one. */
+    GOING_BACK,
+    /** The log is replaced by an old copy, and the job adopts the stored checkpoints. */
+    ADOPTION,
+    /** Something outside Cairn deletes one file. */
+    MISSING_FILES,
+    /** The source may build on any of its earlier snapshots, and not only on the base. */
+    CARELESS_TASKS,
+    /** The history drops the rows of ended checkpoints, and forgets them. */
+    FORGETTING
+  }
+
+  private static Scope of(
+      String name, int attempts, int checkpoints, int concurrent, Feature... features) {
+    return new Scope(name, 2, attempts, checkpoints, concurrent, Set.of(features));
+  }
+
+  boolean has(Feature feature) {
+    return features.contains(feature);
+  }
+
+  int sink() {
+    return tasks - 1;
+  }
+}
