@@ -279,7 +279,7 @@ class PlantedBugsTest {
   void aJobThatNeverCeasesToSalvage() throws Exception {
     Method settle = SalvageForEver.class.getMethod("settle", ClusterState.class, JobId.class);
     AsmVisitorWrapper bug =
-        MemberSubstitution.relaxed().method(named("settle")).replaceWith(settle).on(any());
+        MemberSubstitution.relaxed().method(named("settleSalvage")).replaceWith(settle).on(any());
     planted.mustBeFound(
         Walk.CLUSTER,
         "it is SALVAGING",

@@ -7,7 +7,7 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 public final class SalvageForEver {
   private SalvageForEver() {}
 
-  /** In place of SalvageRules.settle. */
+  /** In place of ChangeRules.settleSalvage. */
   public static ClusterState settle(ClusterState state, JobId id) {
     return state;
   }

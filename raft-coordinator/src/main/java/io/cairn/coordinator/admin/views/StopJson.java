@@ -1,7 +1,6 @@
 package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.JobInfo;
-import io.cairn.coordinator.checkpoint.rules.StopRules;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +11,7 @@ final class StopJson {
 
   /** Returns null if the job has ended, or is not about to. */
   static JobInfo.@Nullable Stop of(JobState job) {
-    if (job.status().isEnded() || !StopRules.isStopping(job)) {
+    if (job.status().isEnded() || !job.isStopping()) {
       return null;
     }
     JobSavepoints.Stop stop = job.savepoints().stop();

@@ -48,9 +48,8 @@ final class AbortRules {
   static ClusterState aborted(
       ClusterState state, JobId id, CheckpointState open, AbortCause cause, boolean storeOutage) {
     ClusterState counted = FailureRules.count(state, id, open, cause, storeOutage);
-    JobChange change = JobChange.cutBy(counted, counted.existing(id), open.kind());
-    ClusterState on = change == null ? counted : change.aborted(counted, open, cause);
-    return JobRules.giveUpIfExhausted(SalvageRules.settle(on, id), id);
+    ClusterState on = ChangeRules.aborted(counted, id, open, cause);
+    return JobRules.giveUpIfExhausted(ChangeRules.settleSalvage(on, id), id);
   }
 
   /**

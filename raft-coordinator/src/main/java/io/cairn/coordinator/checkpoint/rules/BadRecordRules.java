@@ -31,7 +31,7 @@ final class BadRecordRules {
     if (job.status().isEnded() && !endedBadly(job)) {
       return Verdict.conflict(state, job.id() + " has ended: " + job.status());
     }
-    Verdict upgrading = UpgradeRules.mustWait(state, job);
+    Verdict upgrading = JobRules.mustWaitForUpgrade(state, job);
     if (upgrading != null) {
       return upgrading;
     }

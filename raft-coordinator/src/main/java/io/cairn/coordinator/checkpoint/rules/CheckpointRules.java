@@ -55,7 +55,7 @@ final class CheckpointRules {
             state.wallMillis(),
             SavepointRules.info(job, event, id),
             new RequestContext(floors, changedSettings(state, job)));
-    JobState next = DrainRules.requested(job, event.kind());
+    JobState next = relocatingIfDue(job, event.kind());
     if (event.kind().endsJob()) {
       next = next.withStatus(JobStatus.STOPPING);
     }
@@ -134,5 +134,16 @@ final class CheckpointRules {
 
   private static String inProgress(int open) {
     return open + (open == 1 ? " checkpoint is" : " checkpoints are") + " in progress";
+  }
+
+  /**
+   * Marks the attempt as relocating if the requested checkpoint is a RELOCATION. Its sources then
+   * stop.
+   */
+  private static JobState relocatingIfDue(JobState job, CheckpointKind kind) {
+    AttemptState attempt = job.attempt();
+    return kind == CheckpointKind.RELOCATION && attempt != null
+        ? job.withAttempt(attempt.withRelocating(true))
+        : job;
   }
 }

@@ -59,8 +59,6 @@ final class CompletionRules {
   /** The checkpoint may be the end of the job, the cut of a change, or the one to be salvaged. */
   private static ClusterState progressed(ClusterState state, JobId id, CheckpointState completed) {
     ClusterState next = SinkRules.finalCompleted(state, id, completed);
-    JobChange change = JobChange.cutBy(next, next.existing(id), completed.kind());
-    next = change == null ? next : change.completed(next, completed);
-    return SalvageRules.settle(next, id);
+    return ChangeRules.settleSalvage(ChangeRules.completed(next, id, completed), id);
   }
 }

@@ -69,13 +69,13 @@ public final class Dispatch {
     once(OldLogEvent.JobsContinued.class, "continue", OldLogRules::continued);
     once(VersionEvent.ReturnToCut.class, "rollback", ofJob(RollbackRules::returnToCut));
     once(VersionEvent.UpgradeWithdrawn.class, "withdrawal", ofJob(UpgradeRules::withdraw));
-    once(JobEvent.SubmitJob.class, Requests.SUBMIT, SubmitRules::submit);
+    once(JobEvent.SubmitJob.class, Requests.SUBMIT, RollbackRules::submit);
     once(JobEvent.RestoreJob.class, Requests.RESTORE, ForeignRules::restore);
-    once(JobEvent.StopJob.class, "stop", ofJob(JobRules::stop));
+    once(JobEvent.StopJob.class, "stop", ofJob(StopRules::stop));
     once(JobEvent.MoveJob.class, "move", ofJob(MoveRules::move));
     once(JobEvent.RescaleJob.class, Requests.RESCALE, ofJob(RescaleRules::rescale));
     once(VersionEvent.UpgradeJob.class, "upgrade", ofJob(UpgradeRules::upgrade));
-    once(JobEvent.RestartJob.class, "restart", ofJob(AttemptEnd::restart));
+    once(JobEvent.RestartJob.class, "restart", ofJob(AttemptFailures::restart));
     once(JobEvent.SettingsChanged.class, "settings", ofJob(SettingsRules::change));
     once(JobEvent.BadRecordsOverridden.class, "bad-records", ofJob(BadRecordRules::override));
     once(

@@ -7,7 +7,6 @@ import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
-import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
@@ -180,15 +179,5 @@ public final class ExclusionRules {
     AbortCause cause = AbortCause.of(AbortReason.TASK_LOST, event.reason());
     return Verdict.accepted(
         RegionRules.fail(state.with(excused), excused, evicted, cause, SalvageWait.NONE));
-  }
-
-  /**
-   * Returns whether the attempt uses an agent that is excluded for all jobs. A failure of any of
-   * its tasks may then be that agent's fault.
-   */
-  static boolean runsOnExcludedAgent(ClusterState state, AttemptState attempt) {
-    return attempt.placement().stream()
-        .map(place -> state.agent(place.agent()))
-        .anyMatch(agent -> agent != null && agent.isExcluded());
   }
 }

@@ -55,7 +55,7 @@ final class FailureRules {
             + ": "
             + cause.detail();
     JobState failing = JobRules.excusedIf(storeOutage, next, counted);
-    return JobRules.failAttempt(
+    return AttemptFailures.failAttempt(
         next.with(failing), failing, AbortCause.of(AbortReason.TASK_LOST, reason));
   }
 

@@ -10,7 +10,6 @@ import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.protocol.Recovery;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.List;
 import java.util.Set;
@@ -46,11 +45,11 @@ public final class HoldRules {
     if (job.spec().graph().sinks().length == 0 && !older.isEmpty()) {
       CheckpointId last = older.get(older.size() - 1);
       AbortCause back = cause.withDetail("goes back to checkpoint " + last + ": " + cause.detail());
-      ClusterState without = backTo(state, job, last);
-      return JobRules.failAttempt(without, without.existing(job.id()), back);
+      ClusterState without = ProtocolSteps.goBack(state, job, last);
+      return AttemptFailures.failAttempt(without, without.existing(job.id()), back);
     }
     ClusterState held = JobRules.failed(state, job.id(), cause, JobStatus.HELD, 0, Set.of());
-    return AttemptEnd.tellChanges(held, job.id());
+    return ChangeRules.attemptEnded(held, job.id());
   }
 
   /** Holds a restarting job for a user's decision, and stops the regions that still run. */
@@ -149,13 +148,5 @@ public final class HoldRules {
                 + from
                 + " to go back to; "
                 + (older.isEmpty() ? "none older is retained" : "there are " + older));
-  }
-
-  /**
-   * Makes an older checkpoint the job's newest completed checkpoint. The checkpoints after it get
-   * the status SUBSUMED, so their files will be deleted.
-   */
-  static ClusterState backTo(ClusterState state, JobState job, CheckpointId to) {
-    return ProtocolSteps.take(state, job, ProtocolSteps.of(state, job, new Recovery.GoBack(to)));
   }
 }

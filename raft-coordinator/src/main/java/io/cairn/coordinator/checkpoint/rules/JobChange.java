@@ -5,9 +5,7 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
-import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.protocol.CheckpointState;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A pending change of a job: an upgrade, a stop with a savepoint, a rescale, or the move off a
  * draining agent. Each of them stops the job's sources at a checkpoint, which is called its
- * <em>cut</em>, and acts when that checkpoint has completed. The rules, the leader and the views
- * ask this type what a job is about to do, and which changes exclude each other.
+ * <em>cut</em>, and acts when that checkpoint has completed (see {@code ChangeRules}). The rules,
+ * the leader and the views ask this type what a job is about to do, and which changes exclude each
+ * other.
  *
  * <p>A change is not stored. {@link #pending} derives it from one version of the replicated state,
  * and it describes only that version. See docs/internals/state-machines.md.
@@ -36,7 +35,7 @@ public sealed interface JobChange
   /** Returns the pending changes of a job, in the order in which they get their cuts. */
   static List<JobChange> pending(ClusterState state, JobState job) {
     List<JobChange> changes = requested(state, job);
-    if (DrainRules.isToMove(state, job)) {
+    if (PendingDrain.isDue(state, job)) {
       changes.add(new PendingDrain(job));
     }
     return changes;
@@ -125,24 +124,4 @@ public sealed interface JobChange
 
   /** Returns why this change forbids a checkpoint of this kind now, or null if it admits it. */
   @Nullable String forbids(CheckpointKind kind);
-
-  /** Applies the consequences of the completion of the change's cut. */
-  default ClusterState completed(ClusterState state, CheckpointState cut) {
-    return state;
-  }
-
-  /** Applies the consequences of the abort of the change's cut. */
-  default ClusterState aborted(ClusterState state, CheckpointState cut, AbortCause cause) {
-    return state;
-  }
-
-  /** Applies the consequences of the end of the job's attempt for another reason than the cut. */
-  default ClusterState attemptFailed(ClusterState state) {
-    return state;
-  }
-
-  /** Gives the change up if its slots are gone and it would keep the job from running or moving. */
-  default ClusterState slotsChanged(ClusterState state) {
-    return state;
-  }
 }

@@ -1,7 +1,5 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.api.SinceLevel;
-import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.failure.RestartBudget;
 import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -10,46 +8,22 @@ import io.cairn.coordinator.checkpoint.state.AttemptStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.Text;
 import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.AbortReason;
 import io.cairn.coordinator.protocol.Decision;
-import io.cairn.coordinator.protocol.value.Attempt;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for the failure and the end of a job. They cover a failed {@linkplain Attempt attempt},
- * a job that has failed too often to be restarted, and a user's request to stop a job.
+ * The rules for the failure and the end of a job. They count failed attempts, and end a job that
+ * has failed too often to be restarted.
  */
 final class JobRules {
 
   private JobRules() {}
-
-  /**
-   * Fails the attempt that is deploying or running. Checkpoints that still wait for acks cannot
-   * complete, and are aborted.
-   */
-  static ClusterState failAttempt(ClusterState state, JobState job, AbortCause cause) {
-    return failAttempt(state, job, cause, Set.of());
-  }
-
-  /** Fails the attempt in these failover regions only, or in all regions if the set is empty. */
-  static ClusterState failAttempt(
-      ClusterState state, JobState job, AbortCause cause, Set<Integer> down) {
-    ClusterState next = ProtocolSteps.abortAll(state, job, Decision.Which.AWAITING_ACKS, cause);
-    ClusterState failed =
-        failed(
-            next,
-            job.id(),
-            cause,
-            JobStatus.RESTARTING,
-            job.policy().get(Setting.RESTART_DELAY_MILLIS),
-            down);
-    return giveUpIfExhausted(AttemptEnd.tellChanges(failed, job.id()), job.id());
-  }
 
   /**
    * Marks the attempt as failed, and gives the job the status {@code to}. After {@code waitMillis},
@@ -131,15 +105,6 @@ final class JobRules {
         && job.unfinished().isEmpty();
   }
 
-  /** Fails the attempt and then the job, because another attempt would fail in the same way. */
-  static ClusterState failForGood(ClusterState state, JobState job, AbortCause cause) {
-    ClusterState failed = failAttempt(state, job, cause);
-    JobState now = failed.existing(job.id());
-    return now.status() == JobStatus.RESTARTING && now.unfinished().isEmpty()
-        ? end(failed, now, JobStatus.FAILED, now.reason())
-        : failed;
-  }
-
   /** Ends the job permanently, and aborts all its unfinished checkpoints. */
   static ClusterState end(ClusterState state, JobState job, JobStatus how, String reason) {
     AbortCause cause = AbortCause.of(AbortReason.JOB_ENDED, reason);
@@ -154,34 +119,10 @@ final class JobRules {
         attempt == null ? ended : ended.withAttempt(attempt.withStatus(AttemptStatus.ENDED)));
   }
 
-  static Verdict stop(ClusterState state, JobEvent.StopJob event) {
-    JobState job = state.existing(event.job());
-    if (job.status() == JobStatus.FAILED
-        && event.mode() == StopMode.CANCEL
-        && state.members().format() >= SinceLevel.CANCELLED_FAILURES) {
-      return Verdict.accepted(state.with(job.withStatus(JobStatus.CANCELLED)));
-    }
-    if (job.status().isEnded()) {
-      return Verdict.conflict(state, job.id() + " has ended: " + job.status());
-    }
-    if (event.mode() == StopMode.CANCEL) {
-      return Verdict.accepted(end(state, job, JobStatus.CANCELLED, "cancelled by a person"));
-    }
-    Verdict upgrading = UpgradeRules.mustWait(state, job);
-    if (upgrading != null) {
-      return upgrading;
-    }
-    if (event.mode() == StopMode.SAVEPOINT) {
-      return SavepointRules.stop(state, job, event);
-    }
-    if (event.mode() == StopMode.CONTINUE) {
-      return StopRules.takeBack(state, job, event.who());
-    }
-    if (job.savepoints().stop() != null) {
-      return Verdict.conflict(
-          state,
-          job.id() + " is stopping with a savepoint; wait for it, take it back, or cancel the job");
-    }
-    return Verdict.accepted(job.draining() ? state : state.with(job.withDraining(true)));
+  /** Returns the refusal of a command that must wait for the upgrade, or null if none runs. */
+  static @Nullable Verdict mustWaitForUpgrade(ClusterState state, JobState job) {
+    return job.versions().inProgress() == null
+        ? null
+        : Verdict.conflict(state, job.id() + " is being upgraded; wait until that is done");
   }
 }

@@ -3,9 +3,14 @@ package io.cairn.coordinator.checkpoint.rules;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
+import io.cairn.coordinator.checkpoint.state.AttemptStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointState;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +53,7 @@ final class MoveRules {
   private static @Nullable String obstacle(
       ClusterState state, JobState moved, Map<String, Integer> slots) {
     JobState job = state.existing(moved.id());
-    if (StopRules.isStopping(job)
+    if (job.isStopping()
         || !JobChange.requested(state, job).isEmpty()
         || new PendingDrain(job).phase() == JobChange.Phase.CUTTING) {
       return job.id() + " is being upgraded, rescaled, moved or stopped; wait until that is done";
@@ -83,5 +88,18 @@ final class MoveRules {
       }
     }
     return null;
+  }
+
+  /** Ends the attempt at the cut of a move or a drain. The next one is due at once. */
+  static ClusterState cutCompleted(ClusterState state, JobState job, CheckpointState cut) {
+    AttemptState attempt = job.attempt();
+    if (attempt == null
+        || job.status() != JobStatus.RUNNING
+        || !attempt.number().equals(cut.attempt())) {
+      return state;
+    }
+    AbortCause cause = AbortCause.of(AbortReason.NEWER_ATTEMPT, "the job is moved off an agent");
+    ClusterState next = AttemptEnd.withReason(state, job, cause.detail(), cause);
+    return next.with(next.existing(job.id()).withAttempt(attempt.withStatus(AttemptStatus.ENDED)));
   }
 }

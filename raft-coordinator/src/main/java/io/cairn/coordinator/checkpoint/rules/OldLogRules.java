@@ -167,7 +167,7 @@ public final class OldLogRules {
     for (JobState job : state.jobs().values()) {
       if (job.status() == JobStatus.HELD && holds(job)) {
         next = AttemptEnd.withReason(next, next.existing(job.id()), reason, CAUSE);
-        next = AttemptEnd.tellChanges(next, job.id());
+        next = ChangeRules.attemptEnded(next, job.id());
       }
     }
     return Verdict.accepted(next);

@@ -1,19 +1,18 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.AttemptStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.protocol.AbortCause;
-import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.protocol.CheckpointState;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The move of a job off an agent that is being drained, or {@linkplain MoveRules to other agents}.
- * Its cut is requested again until it completes, because the sources stay stopped from the first
+ * The move of a job off an agent that is being drained, or to other agents at a user's request. Its
+ * cut is requested again until it completes, because the sources stay stopped from the first
  * request on.
  */
 public record PendingDrain(@Override JobState job) implements JobChange {
@@ -41,17 +40,24 @@ public record PendingDrain(@Override JobState job) implements JobChange {
         : null;
   }
 
-  /** Ends the attempt. The next one is due at once. */
-  @Override
-  public ClusterState completed(ClusterState state, CheckpointState cut) {
+  /**
+   * Returns whether the job is deploying or running, and has a task on a draining agent or outside
+   * its pool, or was asked to move, or has already begun to move.
+   */
+  public static boolean isDue(ClusterState state, JobState job) {
     AttemptState attempt = job.attempt();
-    if (attempt == null
-        || job.status() != JobStatus.RUNNING
-        || !attempt.number().equals(cut.attempt())) {
-      return state;
+    if (attempt == null || !attempt.status().isLive()) {
+      return false;
     }
-    AbortCause cause = AbortCause.of(AbortReason.NEWER_ATTEMPT, "the job is moved off an agent");
-    ClusterState next = AttemptEnd.withReason(state, job, cause.detail(), cause);
-    return next.with(next.existing(job.id()).withAttempt(attempt.withStatus(AttemptStatus.ENDED)));
+    if (attempt.relocating() || !attempt.destination().isEmpty()) {
+      return true;
+    }
+    Set<Placement> toLeave = new HashSet<>();
+    for (AgentState agent : state.agents().values()) {
+      if (agent.isDraining() || !agent.serves(job)) {
+        toLeave.add(new Placement(agent.id(), agent.incarnation()));
+      }
+    }
+    return !toLeave.isEmpty() && attempt.placement().stream().anyMatch(toLeave::contains);
   }
 }

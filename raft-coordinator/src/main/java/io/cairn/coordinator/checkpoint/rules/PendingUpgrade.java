@@ -1,17 +1,12 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An upgrade that is in progress. It does not react to single events, because {@link UpgradeSteps}
- * takes its next step after every event of the job.
- */
+/** An upgrade that is in progress. */
 public record PendingUpgrade(@Override JobState job, Upgrade upgrade) implements JobChange {
   @Override
   public CheckpointKind checkpointKind() {
@@ -55,28 +50,5 @@ public record PendingUpgrade(@Override JobState job, Upgrade upgrade) implements
           case SWITCHED -> first && job.unfinishedProgress() == 0;
         };
     return admitted ? null : "the job is being upgraded";
-  }
-
-  @Override
-  public ClusterState slotsChanged(ClusterState state) {
-    String lack = Slots.lack(state, job, targetGraph());
-    if (lack != null && isInTheWay(state)) {
-      return UpgradeRules.rollBack(state, job, upgrade, lack);
-    }
-    boolean waits = lack != null || job.status() != JobStatus.RUNNING;
-    if (phase() != Phase.REQUESTED || waits == upgrade.waiting()) {
-      return state;
-    }
-    return UpgradeRules.with(
-        state, job, upgrade.withWaiting(waits).withSinceElapsedMillis(state.elapsedMillis()));
-  }
-
-  /** Returns whether the old version could run again, or could leave a draining agent. */
-  private boolean isInTheWay(ClusterState state) {
-    boolean blocks =
-        phase() == Phase.SWITCHED
-            ? !job.status().hasLiveAttempt()
-            : phase() == Phase.REQUESTED && DrainRules.isToMove(state, job);
-    return blocks && Slots.lack(state, job, fallbackGraph()) == null;
   }
 }

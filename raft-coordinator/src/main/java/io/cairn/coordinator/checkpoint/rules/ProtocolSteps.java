@@ -69,4 +69,12 @@ public final class ProtocolSteps {
     }
     return next;
   }
+
+  /**
+   * Makes an older checkpoint the job's newest completed checkpoint. The checkpoints after it get
+   * the status SUBSUMED, so their files will be deleted.
+   */
+  static ClusterState goBack(ClusterState state, JobState job, CheckpointId to) {
+    return take(state, job, of(state, job, new Recovery.GoBack(to)));
+  }
 }

@@ -144,7 +144,7 @@ final class RescaleRules {
           + "; submit it again with another parallelism, and it continues";
     }
     String conflict = JobChange.conflict(state, job, CheckpointKind.RESCALE);
-    return conflict == null && StopRules.isStopping(job) ? job.id() + " is stopping" : conflict;
+    return conflict == null && job.isStopping() ? job.id() + " is stopping" : conflict;
   }
 
   private static JobGraph wanted(JobGraph now, JobEvent.RescaleJob event) {

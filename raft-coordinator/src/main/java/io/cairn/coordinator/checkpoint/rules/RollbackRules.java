@@ -4,7 +4,6 @@ import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.CutReturn;
-import io.cairn.coordinator.checkpoint.state.FormerVersion;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
@@ -165,12 +164,19 @@ public final class RollbackRules {
         switchOver(next, job, upgrade, new CutReturn(cut, false)), started.outcome());
   }
 
+  /** Handles any submission, because only this class can tell whether it is a rollback. */
+  static Verdict submit(ClusterState state, JobEvent.SubmitJob event) {
+    Verdict rollback =
+        SubmitRules.refusal(state, event.spec()) == null ? submitted(state, event) : null;
+    return rollback != null ? rollback : SubmitRules.submit(state, event);
+  }
+
   /**
    * Handles a submission that rolls an ended job back on today's state, as {@link #afterEnd} does a
    * return. What it drops belongs to the upgrade, so a failure leaves no consent behind. Returns
    * null for every other submission.
    */
-  static @Nullable Verdict submitted(ClusterState state, JobEvent.SubmitJob event) {
+  private static @Nullable Verdict submitted(ClusterState state, JobEvent.SubmitJob event) {
     RestoreWish wish = event.restore();
     if (wish == null
         || wish.job() != null
@@ -293,7 +299,7 @@ public final class RollbackRules {
     // COMMIT POINT: a COMMITTING checkpoint is aborted too, so none of the bad version can follow.
     ClusterState next = ProtocolSteps.abortAll(state, job, Decision.Which.PROGRESS, cause);
     next = AttemptEnd.withReason(next, next.existing(job.id()), reason, cause);
-    next = HoldRules.backTo(next, next.existing(job.id()), version.cut());
+    next = ProtocolSteps.goBack(next, next.existing(job.id()), version.cut());
     JobState old = next.existing(job.id()).withVersion(version.spec()).withBadRecords(List.of());
     JobVersions versions =
         old.versions()
@@ -326,35 +332,5 @@ public final class RollbackRules {
         .history()
         .leaving(state, job.spec(), job, CheckpointId.NONE, back, List.of())
         .withStateOf(target.number());
-  }
-
-  /**
-   * Returns the history of a job that is submitted. It continues that of the name's last job, whose
-   * version becomes a previous one if the code differs. A start without state begins a new history.
-   */
-  static VersionHistory continued(
-      ClusterState state, JobEvent.SubmitJob event, @Nullable RestoreOrigin origin) {
-    JobState last = state.jobNamed(event.spec().name());
-    RestoreWish wish = event.restore();
-    if (last == null || wish == null || origin == null || !state.hasLevel(RuleLevel.ROLLBACK)) {
-      return VersionHistory.EMPTY;
-    }
-    VersionHistory history = last.versions().history();
-    boolean hasCut = origin.job().equals(last.id()) && wrote(last, origin.savepoint());
-    return last.spec().hasCodeOf(event.spec())
-        ? history
-        : history.leaving(
-            state,
-            last.spec(),
-            last,
-            hasCut ? origin.savepoint() : CheckpointId.NONE,
-            wish.step(),
-            wish.dropped());
-  }
-
-  /** Returns whether the job's last version, and not a former one, has taken this checkpoint. */
-  private static boolean wrote(JobState job, CheckpointId checkpoint) {
-    FormerVersion writer = job.versions().of(job.existing(checkpoint).attempt());
-    return writer == null || writer.spec().hasCodeOf(job.spec());
   }
 }

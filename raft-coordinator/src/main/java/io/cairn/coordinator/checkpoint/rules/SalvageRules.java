@@ -1,11 +1,9 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.failure.RestartBudget;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.CheckpointState;
@@ -43,7 +41,7 @@ final class SalvageRules {
   static ClusterState failAttempt(
       ClusterState state, JobState job, AbortCause cause, SalvageWait wait, Set<Integer> down) {
     if (wait.isNone() || job.policy().hasStandbys()) {
-      return JobRules.failAttempt(state, job, cause, down);
+      return AttemptFailures.failAttempt(state, job, cause, down);
     }
     boolean waits = false;
     ClusterState next = state;
@@ -64,7 +62,7 @@ final class SalvageRules {
       }
     }
     if (!waits) {
-      return JobRules.failAttempt(next, next.existing(job.id()), cause, down);
+      return AttemptFailures.failAttempt(next, next.existing(job.id()), cause, down);
     }
     long waitMillis = wait.millis(sinceCompleted(state, job));
     return JobRules.failed(next, job.id(), cause, JobStatus.SALVAGING, waitMillis, down);
@@ -100,19 +98,5 @@ final class SalvageRules {
         && open.status().wantsAcks()
         && (state.hasLevel(RuleLevel.SHORT_SALVAGE)
             || state.elapsedMillis() >= job.budget().notBeforeElapsedMillis());
-  }
-
-  /**
-   * Makes a SALVAGING job ready to restart without a further delay, if all the checkpoints that it
-   * was waiting for have ended.
-   */
-  static ClusterState settle(ClusterState state, JobId id) {
-    JobState job = state.existing(id);
-    if (job.status() != JobStatus.SALVAGING || job.unfinishedProgress() > 0) {
-      return state;
-    }
-    RestartBudget due = job.budget().dueAt(state.elapsedMillis());
-    JobState restarting = job.withStatus(JobStatus.RESTARTING).withBudget(due);
-    return JobRules.giveUpIfExhausted(AttemptEnd.tellChanges(state.with(restarting), id), id);
   }
 }

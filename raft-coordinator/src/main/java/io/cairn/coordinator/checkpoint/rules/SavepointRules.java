@@ -1,11 +1,9 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
-import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.SavepointName;
 import io.cairn.coordinator.protocol.CheckpointKind;
@@ -19,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rules for savepoints. They limit the number of savepoints and check their names. They also
- * cover stopping a job with a savepoint, and deleting one.
+ * cover the deletion of one.
  */
 public final class SavepointRules {
 
@@ -109,39 +107,6 @@ public final class SavepointRules {
 
   private static SavepointInfo info(String name, String who, CheckpointId id) {
     return new SavepointInfo(name.isEmpty() ? SavepointName.of(id) : name, who, "");
-  }
-
-  /**
-   * Records that the job is to stop with a savepoint. From now on, the job takes no other
-   * checkpoint.
-   */
-  static Verdict stop(ClusterState state, JobState job, JobEvent.StopJob event) {
-    JobSavepoints.Stop wanted = new JobSavepoints.Stop(event.name(), event.who());
-    JobSavepoints.Stop known = job.savepoints().stop();
-    if (known != null && known.name().equals(wanted.name())) {
-      return Verdict.accepted(state);
-    }
-    String obstacle = obstacle(state, job);
-    if (obstacle != null) {
-      return Verdict.conflict(state, obstacle);
-    }
-    Verdict refusal = refuse(state, job, event.name());
-    if (refusal != null) {
-      return refusal;
-    }
-    JobState stopping = job.withSavepoints(job.savepoints().withStop(wanted));
-    return Verdict.accepted(
-        state.with(
-            stopping.status() == JobStatus.RUNNING
-                ? stopping.withStatus(JobStatus.STOPPING)
-                : stopping));
-  }
-
-  private static @Nullable String obstacle(ClusterState state, JobState job) {
-    String conflict = JobChange.conflict(state, job, CheckpointKind.FINAL_SAVEPOINT);
-    return conflict == null && StopRules.isStopping(job)
-        ? job.id() + " is ending its input already, and finishes by itself"
-        : conflict;
   }
 
   /**

@@ -48,7 +48,7 @@ final class SlotRules {
       JobState job = next.existing(id);
       if (!job.status().isEnded()) {
         for (JobChange change : JobChange.requested(next, job)) {
-          next = change.slotsChanged(next);
+          next = ChangeRules.slotsChanged(next, change);
         }
       }
     }

@@ -1,34 +1,29 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.api.SinceLevel;
+import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.state.AbortTexts;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.AbortReason;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.Decision;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The rules for a job that is on its way to its end, and for a user who withdraws a request to stop
- * with a savepoint. {@link PendingStop} handles a savepoint that fails.
- */
-public final class StopRules {
+/** The rules for stopping a job, and for a stop with a savepoint that fails or is withdrawn. */
+final class StopRules {
+
+  private static final long MIN_PAUSE_MILLIS = 10_000;
+  private static final long MAX_PAUSE_MILLIS = 600_000;
 
   private StopRules() {}
-
-  /** Returns whether the job is on its way to its end, or a user has asked it to stop. */
-  public static boolean isStopping(JobState job) {
-    CheckpointState newest = job.checkpoint(job.newestCompleted());
-    return job.draining()
-        || job.status() == JobStatus.STOPPING
-        || job.savepoints().stop() != null
-        || (newest != null && newest.kind().endsJob());
-  }
 
   /** Returns whether the job should take its final savepoint now. */
   static boolean isDue(JobState job, long elapsedMillis) {
@@ -37,7 +32,7 @@ public final class StopRules {
   }
 
   /** Withdraws a stop at a user's request, so that the job keeps running. */
-  static Verdict takeBack(ClusterState state, JobState job, String who) {
+  private static Verdict takeBack(ClusterState state, JobState job, String who) {
     if (state.members().format() < SinceLevel.REPEATED_STOPS || job.savepoints().stop() == null) {
       return Verdict.conflict(state, job.id() + " is not stopping with a savepoint");
     }
@@ -50,11 +45,11 @@ public final class StopRules {
     ClusterState next = state.with(job.withSavepoints(job.savepoints().withStop(null)));
     next = ProtocolSteps.abortAll(next, job, Decision.Which.FINAL_SAVEPOINTS, cause);
     ClusterState on = goOn(next, next.existing(job.id()), reason);
-    return Verdict.accepted(SalvageRules.settle(on, job.id()));
+    return Verdict.accepted(ChangeRules.settleSalvage(on, job.id()));
   }
 
   /** Restarts a job whose sources have stopped, unless its input has ended and no work is left. */
-  static ClusterState goOn(ClusterState state, JobState job, String reason) {
+  private static ClusterState goOn(ClusterState state, JobState job, String reason) {
     AttemptState attempt = job.attempt();
     boolean atEnd =
         attempt != null
@@ -63,5 +58,89 @@ public final class StopRules {
         ? state
         : AttemptEnd.withReason(
             state, job, reason, AbortCause.of(AbortReason.NEWER_ATTEMPT, "the job goes on"));
+  }
+
+  static Verdict stop(ClusterState state, JobEvent.StopJob event) {
+    JobState job = state.existing(event.job());
+    if (job.status() == JobStatus.FAILED
+        && event.mode() == StopMode.CANCEL
+        && state.members().format() >= SinceLevel.CANCELLED_FAILURES) {
+      return Verdict.accepted(state.with(job.withStatus(JobStatus.CANCELLED)));
+    }
+    if (job.status().isEnded()) {
+      return Verdict.conflict(state, job.id() + " has ended: " + job.status());
+    }
+    if (event.mode() == StopMode.CANCEL) {
+      return Verdict.accepted(
+          JobRules.end(state, job, JobStatus.CANCELLED, "cancelled by a person"));
+    }
+    Verdict upgrading = JobRules.mustWaitForUpgrade(state, job);
+    if (upgrading != null) {
+      return upgrading;
+    }
+    if (event.mode() == StopMode.SAVEPOINT) {
+      return withSavepoint(state, job, event);
+    }
+    if (event.mode() == StopMode.CONTINUE) {
+      return takeBack(state, job, event.who());
+    }
+    if (job.savepoints().stop() != null) {
+      return Verdict.conflict(
+          state,
+          job.id() + " is stopping with a savepoint; wait for it, take it back, or cancel the job");
+    }
+    return Verdict.accepted(job.draining() ? state : state.with(job.withDraining(true)));
+  }
+
+  /**
+   * Records that the job is to stop with a savepoint. From now on, the job takes no other
+   * checkpoint.
+   */
+  private static Verdict withSavepoint(ClusterState state, JobState job, JobEvent.StopJob event) {
+    JobSavepoints.Stop wanted = new JobSavepoints.Stop(event.name(), event.who());
+    JobSavepoints.Stop known = job.savepoints().stop();
+    if (known != null && known.name().equals(wanted.name())) {
+      return Verdict.accepted(state);
+    }
+    String obstacle = obstacle(state, job);
+    if (obstacle != null) {
+      return Verdict.conflict(state, obstacle);
+    }
+    Verdict refusal = SavepointRules.refuse(state, job, event.name());
+    if (refusal != null) {
+      return refusal;
+    }
+    JobState stopping = job.withSavepoints(job.savepoints().withStop(wanted));
+    return Verdict.accepted(
+        state.with(
+            stopping.status() == JobStatus.RUNNING
+                ? stopping.withStatus(JobStatus.STOPPING)
+                : stopping));
+  }
+
+  private static @Nullable String obstacle(ClusterState state, JobState job) {
+    String conflict = JobChange.conflict(state, job, CheckpointKind.FINAL_SAVEPOINT);
+    return conflict == null && job.isStopping()
+        ? job.id() + " is ending its input already, and finishes by itself"
+        : conflict;
+  }
+
+  /**
+   * Lets the job resume processing, and try the savepoint again after a pause. The pause is twice
+   * as long as the aborted savepoint took, within fixed limits.
+   */
+  static ClusterState cutAborted(
+      ClusterState state, PendingStop pending, CheckpointState cut, AbortCause cause) {
+    if (state.members().format() < SinceLevel.REPEATED_STOPS) {
+      return state;
+    }
+    JobState job = pending.job();
+    long took = state.elapsedMillis() - cut.requestedElapsedMillis();
+    long pause = Math.max(MIN_PAUSE_MILLIS, Math.min(MAX_PAUSE_MILLIS, 2 * took));
+    JobState later =
+        job.withSavepoints(
+            job.savepoints().withStop(pending.stop().notBefore(state.elapsedMillis() + pause)));
+    String reason = "not stopped yet: the savepoint was aborted, " + AbortTexts.of(cause);
+    return goOn(state.with(later), later, reason);
   }
 }

@@ -3,6 +3,7 @@ package io.cairn.coordinator.checkpoint.rules;
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.JobEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.FormerVersion;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -11,11 +12,13 @@ import io.cairn.coordinator.checkpoint.state.Library;
 import io.cairn.coordinator.checkpoint.state.LibraryUse;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
+import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.VersionHistory;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for submitting a job. */
@@ -28,17 +31,13 @@ public final class SubmitRules {
     if (refusal != null) {
       return refusal;
     }
-    Verdict rollback = RollbackRules.submitted(state, event);
-    if (rollback != null) {
-      return rollback;
-    }
+
     RestoreRules.Resolved from =
         event.restore() == null
             ? RestoreRules.Resolved.EMPTY
             : RestoreRules.resolve(state, event.spec(), event.restore());
     return ListOwners.after(
-        start(state, event.spec(), from, RollbackRules.continued(state, event, from.origin())),
-        event);
+        start(state, event.spec(), from, continued(state, event, from.origin())), event);
   }
 
   /** Creates a job whose name is free. */
@@ -150,5 +149,35 @@ public final class SubmitRules {
             new JobSavepoints(
                 null, origin.unproven(state.members().format() >= SinceLevel.DROPPED_STATES)))
         .withCounters(submitted.counters().withLastAttempt(savepoint.attempt()));
+  }
+
+  /**
+   * Returns the history of a job that is submitted. It continues that of the name's last job, whose
+   * version becomes a previous one if the code differs. A start without state begins a new history.
+   */
+  private static VersionHistory continued(
+      ClusterState state, JobEvent.SubmitJob event, @Nullable RestoreOrigin origin) {
+    JobState last = state.jobNamed(event.spec().name());
+    RestoreWish wish = event.restore();
+    if (last == null || wish == null || origin == null || !state.hasLevel(RuleLevel.ROLLBACK)) {
+      return VersionHistory.EMPTY;
+    }
+    VersionHistory history = last.versions().history();
+    boolean hasCut = origin.job().equals(last.id()) && wrote(last, origin.savepoint());
+    return last.spec().hasCodeOf(event.spec())
+        ? history
+        : history.leaving(
+            state,
+            last.spec(),
+            last,
+            hasCut ? origin.savepoint() : CheckpointId.NONE,
+            wish.step(),
+            wish.dropped());
+  }
+
+  /** Returns whether the job's last version, and not a former one, has taken this checkpoint. */
+  private static boolean wrote(JobState job, CheckpointId checkpoint) {
+    FormerVersion writer = job.versions().of(job.existing(checkpoint).attempt());
+    return writer == null || writer.spec().hasCodeOf(job.spec());
   }
 }

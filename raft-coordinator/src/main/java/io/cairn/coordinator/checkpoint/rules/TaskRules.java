@@ -53,7 +53,7 @@ final class TaskRules {
       return Verdict.accepted(RegionRules.failMore(state, job, task -> task == event.task()));
     }
     if (event.phase() == TaskPhase.FAILED) {
-      boolean excused = event.storeOutage() || ExclusionRules.runsOnExcludedAgent(state, attempt);
+      boolean excused = event.storeOutage() || runsOnExcludedAgent(state, attempt);
       JobState kept = JobRules.excusedIf(excused, state, RescaleRules.takenBack(job));
       boolean back = job.scale().unproven();
       String why = back ? "not rescaled, for with the new parallelism " : "";
@@ -65,7 +65,7 @@ final class TaskRules {
       }
       boolean fatal = event.fatal() && state.members().format() >= RuleLevel.FATAL_FAILURES;
       if (fatal || (event.incurable() && !back && isNew(state, job))) {
-        return Verdict.accepted(JobRules.failForGood(next, kept, cause));
+        return Verdict.accepted(AttemptFailures.failForGood(next, kept, cause));
       }
       return Verdict.accepted(
           RegionRules.fail(
@@ -132,5 +132,15 @@ final class TaskRules {
         && (event.incurable()
             || known == null
             || (job.spec().graph().isSink(event.task()) && known.committed().isNone()));
+  }
+
+  /**
+   * Returns whether the attempt uses an agent that is excluded for all jobs. A failure of any of
+   * its tasks may then be that agent's fault.
+   */
+  private static boolean runsOnExcludedAgent(ClusterState state, AttemptState attempt) {
+    return attempt.placement().stream()
+        .map(place -> state.agent(place.agent()))
+        .anyMatch(agent -> agent != null && agent.isExcluded());
   }
 }

@@ -125,16 +125,9 @@ final class UpgradeRules {
           + job.status()
           + "; submit the new version, and it continues";
     }
-    return StopRules.isStopping(job)
+    return job.isStopping()
         ? job.id() + " is stopping"
         : JobChange.conflict(state, job, CheckpointKind.UPGRADE);
-  }
-
-  /** Returns the refusal of a command that must wait for the upgrade, or null if none runs. */
-  static @Nullable Verdict mustWait(ClusterState state, JobState job) {
-    return job.versions().inProgress() == null
-        ? null
-        : Verdict.conflict(state, job.id() + " is being upgraded; wait until that is done");
   }
 
   static ClusterState with(ClusterState state, JobState job, Upgrade upgrade) {
@@ -237,5 +230,31 @@ final class UpgradeRules {
 
   private static ClusterState abortCheckpoints(ClusterState state, JobState job, AbortCause cause) {
     return ProtocolSteps.abortAll(state, job, Decision.Which.PROGRESS, cause);
+  }
+
+  /** Gives the upgrade up, or lets it wait, if its slots are gone. */
+  static ClusterState slotsChanged(ClusterState state, PendingUpgrade pending) {
+    JobState job = pending.job();
+    Upgrade upgrade = pending.upgrade();
+    String lack = Slots.lack(state, job, pending.targetGraph());
+    if (lack != null && isInTheWay(state, pending)) {
+      return rollBack(state, job, upgrade, lack);
+    }
+    boolean waits = lack != null || job.status() != JobStatus.RUNNING;
+    if (pending.phase() != JobChange.Phase.REQUESTED || waits == upgrade.waiting()) {
+      return state;
+    }
+    return with(
+        state, job, upgrade.withWaiting(waits).withSinceElapsedMillis(state.elapsedMillis()));
+  }
+
+  /** Returns whether the old version could run again, or could leave a draining agent. */
+  private static boolean isInTheWay(ClusterState state, PendingUpgrade pending) {
+    JobState job = pending.job();
+    boolean blocks =
+        pending.phase() == JobChange.Phase.SWITCHED
+            ? !job.status().hasLiveAttempt()
+            : pending.phase() == JobChange.Phase.REQUESTED && PendingDrain.isDue(state, job);
+    return blocks && Slots.lack(state, job, pending.fallbackGraph()) == null;
   }
 }

@@ -330,4 +330,13 @@ public record JobState(
     }
     return hash.end();
   }
+
+  /** Returns whether the job is on its way to its end, or a user has asked it to stop. */
+  public boolean isStopping() {
+    CheckpointState newest = checkpoint(newestCompleted());
+    return draining
+        || status == JobStatus.STOPPING
+        || savepoints.stop() != null
+        || (newest != null && newest.kind().endsJob());
+  }
 }
