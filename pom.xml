@@ -30,6 +30,8 @@
     <module>libraries/dashboard</module>
     <module>raft-coordinator/checkpoint-protocol</module>
     <module>raft-coordinator/protocol-checker</module>
+    <module>raft-coordinator/cluster-state</module>
+    <module>raft-coordinator/replication</module>
     <module>raft-coordinator</module>
     <module>task-agent</module>
     <module>testing</module>
@@ -47,6 +49,7 @@
     <module>admin/flink-demo</module>
     <module>build/releases</module>
     <module>build/distribution</module>
+    <module>chaos-tests/simulator</module>
     <module>chaos-tests</module>
     <module>flink/test-cluster</module>
     <module>flink/tests</module>
@@ -158,6 +161,8 @@
     <cairn.javac.lint>-Xlint:all,-processing,-serial,-classfile,-options</cairn.javac.lint>
     <!-- No annotation processor of a library runs. A module that names its own makes this empty. -->
     <cairn.javac.proc>none</cairn.javac.proc>
+    <!-- A module whose test fixtures other modules use sets this to false. -->
+    <cairn.test.jar.skip>true</cairn.test.jar.skip>
   </properties>
 
   <repositories>
@@ -261,6 +266,34 @@
         <groupId>io.cairn</groupId>
         <artifactId>cairn-protocol-checker</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.cairn</groupId>
+        <artifactId>cairn-cluster-state</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.cairn</groupId>
+        <artifactId>cairn-cluster-state</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.cairn</groupId>
+        <artifactId>cairn-replication</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.cairn</groupId>
+        <artifactId>cairn-replication</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.cairn</groupId>
+        <artifactId>cairn-simulator</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.cairn</groupId>
@@ -926,6 +959,10 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
+          <configuration>
+            <!-- Only the goal test-jar has this parameter. -->
+            <skip>${cairn.test.jar.skip}</skip>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

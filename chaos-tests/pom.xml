@@ -65,8 +65,10 @@
       <artifactId>postgresql</artifactId>
     </dependency>
     <dependency>
+      <!-- The random test of changes steps a leader with the simulator's classes. -->
       <groupId>io.cairn</groupId>
-      <artifactId>cairn-protocol-checker</artifactId>
+      <artifactId>cairn-simulator</artifactId>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -119,7 +121,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- For bin/simulate. -->
+        <!-- For bin/chaos. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -11,16 +11,20 @@
   </parent>
   <artifactId>cairn-raft-coordinator</artifactId>
   <name>Cairn: raft-coordinator</name>
-  <description>The replicated coordinator: state machine, replication, leader, sessions, admin HTTP.</description>
-
-  <properties>
-    <cairn.javac.proc/>
-  </properties>
+  <description>The coordinator's process: its leader, its sessions with agents and its HTTP API.</description>
 
   <dependencies>
     <dependency>
       <groupId>io.cairn</groupId>
       <artifactId>cairn-checkpoint-protocol</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.cairn</groupId>
+      <artifactId>cairn-cluster-state</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.cairn</groupId>
+      <artifactId>cairn-replication</artifactId>
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>
@@ -44,20 +48,8 @@
       <artifactId>cairn-storage</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.alipay.sofa</groupId>
-      <artifactId>jraft-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.alipay.sofa</groupId>
-      <artifactId>bolt</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.rocksdb</groupId>
-      <artifactId>rocksdbjni</artifactId>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
@@ -80,11 +72,6 @@
       <artifactId>netty-transport</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.soabase.record-builder</groupId>
-      <artifactId>record-builder-core</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
       <groupId>org.pcollections</groupId>
       <artifactId>pcollections</artifactId>
     </dependency>
@@ -103,6 +90,18 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.cairn</groupId>
+      <artifactId>cairn-cluster-state</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.cairn</groupId>
+      <artifactId>cairn-replication</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>
@@ -146,54 +145,5 @@
         </includes>
       </resource>
     </resources>
-    <plugins>
-      <!-- Generates what io.cairn.coordinator.checkpoint.value.Editable asks for. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>io.soabase.record-builder</groupId>
-              <artifactId>record-builder-processor</artifactId>
-              <version>${record-builder.version}</version>
-            </path>
-          </annotationProcessorPaths>
-        </configuration>
-      </plugin>
-      <!-- Compiles the published schema to a descriptor, with which SchemaDecodingTest decodes. -->
-      <plugin>
-        <groupId>io.github.ascopes</groupId>
-        <artifactId>protobuf-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>generate-test</goal>
-            </goals>
-            <configuration>
-              <sourceDirectories>
-                <sourceDirectory>${project.basedir}/../docs</sourceDirectory>
-              </sourceDirectories>
-              <outputDescriptorFile>${project.build.directory}/coordinator.binpb</outputDescriptorFile>
-              <javaEnabled>false</javaEnabled>
-              <failOnMissingTargets>false</failOnMissingTargets>
-              <fatalWarnings>true</fatalWarnings>
-              <ignoreProjectDependencies>true</ignoreProjectDependencies>
-              <registerAsCompilationRoot>false</registerAsCompilationRoot>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>full</id>
-      <properties>
-        <!-- DamagedReplicaTest starts hundreds of replicas in one JVM, and outgrows the usual heap. -->
-        <cairn.test.heap>2g</cairn.test.heap>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTest {
 
   private static final String PROTOCOL = "io.cairn.coordinator.protocol";
-  private static final String[] PURE = {PROTOCOL + "..", "io.cairn.coordinator.checkpoint.."};
+  private static final String[] PURE = {PROTOCOL + "..", "io.cairn.coordinator.state.."};
 
   private static final String PARTS_OF_THE_STATE_STORE = "io.cairn.storage.state.*..";
   private static JavaClasses cairn;
@@ -42,6 +42,7 @@ class ArchitectureTest {
         new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .withImportOption(location -> !location.contains("/io/cairn/chaos/"))
+.withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages("io.cairn");
   }
 
@@ -55,7 +56,7 @@ class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                 PROTOCOL + "..",
-                "io.cairn.coordinator.checkpoint..",
+                "io.cairn.coordinator.state..",
                 "java.lang..",
                 "java.util..",
                 "java.nio.charset..",
@@ -249,7 +250,7 @@ class ArchitectureTest {
                 "io.cairn.coordinator.leader..",
                 "io.cairn.coordinator.session..",
                 "io.cairn.coordinator.admin..",
-                "io.cairn.coordinator.health..",
+                "io.cairn.coordinator.alarm..",
                 "io.cairn.coordinator.cluster..",
                 "io.cairn.coordinator.http..",
                 "io.cairn.coordinator.app.."),
@@ -261,7 +262,7 @@ class ArchitectureTest {
                 "io.cairn.coordinator.leader..",
                 "io.cairn.coordinator.session..",
                 "io.cairn.coordinator.admin..",
-                "io.cairn.coordinator.health..",
+                "io.cairn.coordinator.alarm..",
                 "io.cairn.coordinator.cluster..",
                 "io.cairn.coordinator.http..")
             .should()
@@ -413,7 +414,7 @@ class ArchitectureTest {
     slices().matching("io.cairn.storage.(*)..").should().beFreeOfCycles().check(cairn);
     slices().matching("io.cairn.process.(*)..").should().beFreeOfCycles().check(cairn);
     for (String parent :
-        List.of("agent.task", "coordinator.leader", "coordinator.replication", "storage.state")) {
+        List.of("agent.task", "coordinator.state", "coordinator.leader", "coordinator.replication", "storage.state")) {
       JavaClasses classes = cairn.that(resideInAPackage("io.cairn." + parent + ".."));
       slices().matching("io.cairn.(**)").should().beFreeOfCycles().check(classes);
     }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.OperatingSystemMXBean;
 import io.cairn.chaos.pages.PlayedCluster;
 import io.cairn.chaos.pages.Plays;
-import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.localcluster.Await;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.chaos.pages.PlayedCluster;
 import io.cairn.chaos.pages.Plays;
-import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.state.model.JobState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

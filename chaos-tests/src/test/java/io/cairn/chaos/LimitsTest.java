@@ -3,7 +3,7 @@ package io.cairn.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.api.JobBuilder;
-import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.storage.state.KeyGroups;
 import org.junit.jupiter.api.Test;
 

@@ -2,8 +2,8 @@ package io.cairn.chaos.hdfs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.coordinator.leader.files.BlobOwnership;
-import io.cairn.coordinator.leader.files.ForeignStoreException;
+import io.cairn.coordinator.leader.store.BlobOwnership;
+import io.cairn.coordinator.leader.store.ForeignStoreException;
 import io.cairn.servers.S3Server;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.agent.snapshot.Directories;
 import io.cairn.coordinator.codec.MetadataCodec;
-import io.cairn.coordinator.leader.files.MetadataFiles;
-import io.cairn.coordinator.leader.files.OrphanPlan;
-import io.cairn.coordinator.leader.files.OrphanSweep;
+import io.cairn.coordinator.leader.store.MetadataFiles;
+import io.cairn.coordinator.leader.store.OrphanPlan;
+import io.cairn.coordinator.leader.store.OrphanSweep;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.storage.blob.BlobInfo;

@@ -1,15 +1,15 @@
 package io.cairn.chaos.pages;
 
-import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
-import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.graph.Edge;
-import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.checkpoint.value.JobId;
-import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.state.event.CheckpointEvent;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.graph.Edge;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.graph.OperatorNode;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.state.value.TaskPhase;
 import io.cairn.coordinator.progress.RecentPaces;
 import io.cairn.coordinator.progress.ReportedProgress;
 import io.cairn.coordinator.progress.TaskCounters;

@@ -1,12 +1,12 @@
 package io.cairn.chaos.pages;
 
-import io.cairn.coordinator.checkpoint.StateMachine;
-import io.cairn.coordinator.checkpoint.Step;
-import io.cairn.coordinator.checkpoint.event.Batch;
-import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.Outcome;
+import io.cairn.coordinator.state.StateMachine;
+import io.cairn.coordinator.state.Step;
+import io.cairn.coordinator.state.event.Batch;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.event.MemberEvent;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.cairn.chaos.pages;
 
-import io.cairn.coordinator.checkpoint.Step;
-import io.cairn.coordinator.checkpoint.event.Batch;
-import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.Outcome;
+import io.cairn.coordinator.state.Step;
+import io.cairn.coordinator.state.event.Batch;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.replication.AppliedListener;
 import io.cairn.coordinator.replication.GroupChangeException;
 import io.cairn.coordinator.replication.GroupChangeException.Reason;

@@ -1,12 +1,12 @@
 package io.cairn.chaos.pages;
 
-import io.cairn.coordinator.checkpoint.graph.Edge;
-import io.cairn.coordinator.checkpoint.graph.Edge.Partitioning;
-import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import io.cairn.coordinator.checkpoint.graph.OperatorNode.Kind;
-import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.state.graph.Edge;
+import io.cairn.coordinator.state.graph.Edge.Partitioning;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.graph.OperatorNode;
+import io.cairn.coordinator.state.graph.OperatorNode.Kind;
+import io.cairn.coordinator.state.setting.Setting;
+import io.cairn.coordinator.state.value.AgentId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

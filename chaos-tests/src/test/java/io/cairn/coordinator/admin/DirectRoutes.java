@@ -7,7 +7,7 @@ import io.cairn.coordinator.http.Caller;
 import io.cairn.coordinator.http.Failures;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.leader.LiveProgress;
-import io.cairn.coordinator.leader.files.OrphanSweep;
+import io.cairn.coordinator.leader.store.OrphanSweep;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.CurrentMembership;
 import io.cairn.coordinator.replication.Membership;

@@ -3,7 +3,7 @@ package io.cairn.coordinator.admin;
 import io.cairn.coordinator.admin.commands.JarReceiver;
 import io.cairn.coordinator.admin.commands.PoolGuard;
 import io.cairn.coordinator.admin.views.EventStream;
-import io.cairn.coordinator.health.Readiness;
+import io.cairn.coordinator.alarm.Readiness;
 import io.cairn.coordinator.http.AccessControl;
 import io.cairn.coordinator.http.Audience;
 import io.cairn.coordinator.http.AuditLog;

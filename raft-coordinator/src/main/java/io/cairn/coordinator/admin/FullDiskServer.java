@@ -1,6 +1,6 @@
 package io.cairn.coordinator.admin;
 
-import io.cairn.coordinator.health.Readiness;
+import io.cairn.coordinator.alarm.Readiness;
 import io.cairn.coordinator.http.AdminPort;
 import io.cairn.coordinator.http.Failures;
 import io.cairn.coordinator.http.Problems;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.admin.answer.Problem;
-import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Problems;
 import io.cairn.coordinator.http.Reply;

@@ -4,7 +4,7 @@
  *
  * <p>This package starts the server and maps each route to the code that answers it. Queries are
  * answered in {@link io.cairn.coordinator.admin.views}, commands in {@link
- * io.cairn.coordinator.admin.commands}, and health checks in {@link io.cairn.coordinator.health}.
+ * io.cairn.coordinator.admin.commands}, and health checks in {@link io.cairn.coordinator.alarm}.
  * None of them may use jraft or the agents' sessions.
  *
  * <p>Reads are linearizable unless the request says {@code ?consistency=stale}. A command carries a

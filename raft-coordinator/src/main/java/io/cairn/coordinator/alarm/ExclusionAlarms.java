@@ -1,12 +1,13 @@
 package io.cairn.coordinator.alarm;
 
-import io.cairn.coordinator.checkpoint.member.Exclusion;
-import io.cairn.coordinator.checkpoint.rules.ExclusionRules;
-import io.cairn.coordinator.checkpoint.rules.Slots;
-import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.cluster.Ages;
+import io.cairn.coordinator.state.member.Exclusion;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.rules.agents.ExclusionRules;
+import io.cairn.coordinator.state.rules.slots.Slots;
+import io.cairn.coordinator.state.value.JobId;
 import java.util.Optional;
 
 /** Raises the alarms about excluded agents. This class has no side effects. */

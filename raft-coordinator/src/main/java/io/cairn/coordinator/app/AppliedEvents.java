@@ -1,14 +1,14 @@
 package io.cairn.coordinator.app;
 
-import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
-import io.cairn.coordinator.checkpoint.member.Exclusion;
-import io.cairn.coordinator.checkpoint.member.MemberDirectory;
-import io.cairn.coordinator.checkpoint.member.MemberState;
-import io.cairn.coordinator.checkpoint.rules.Change;
-import io.cairn.coordinator.checkpoint.rules.Transitions;
-import io.cairn.coordinator.checkpoint.setting.SettingsChange;
-import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.state.event.CheckpointEvent;
+import io.cairn.coordinator.state.member.Exclusion;
+import io.cairn.coordinator.state.member.MemberDirectory;
+import io.cairn.coordinator.state.member.MemberState;
+import io.cairn.coordinator.state.rules.Change;
+import io.cairn.coordinator.state.timeline.Transitions;
+import io.cairn.coordinator.state.setting.SettingsChange;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.snapshot.Ack;

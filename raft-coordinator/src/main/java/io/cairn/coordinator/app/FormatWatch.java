@@ -1,9 +1,9 @@
 package io.cairn.coordinator.app;
 
 import io.cairn.admin.answer.ReplicaInfo;
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
-import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.AgentStatus;
+import io.cairn.coordinator.state.event.MemberEvent;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.model.AgentStatus;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.cluster.PeerClient;
 import io.cairn.coordinator.leader.agents.AgentLiveness;

@@ -2,8 +2,8 @@ package io.cairn.coordinator.app;
 
 import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.cluster.PeerClient;
-import io.cairn.coordinator.leader.files.StoreClaim;
-import io.cairn.coordinator.leader.files.StoreFit;
+import io.cairn.coordinator.leader.store.StoreClaim;
+import io.cairn.coordinator.leader.store.StoreFit;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.SuspendableLeader;
 import io.cairn.coordinator.replication.node.JraftReplicatedState;

@@ -1,12 +1,11 @@
 package io.cairn.coordinator.cluster;
 
-import io.cairn.coordinator.alarm.Ages;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.replication.AppliedListener;
 import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.value.JobId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

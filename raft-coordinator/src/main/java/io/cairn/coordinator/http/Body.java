@@ -21,7 +21,7 @@ import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.type.LogicalType;
-import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.state.value.Text;
 import io.cairn.process.security.Principal;
 import java.io.IOException;
 import java.lang.annotation.Retention;

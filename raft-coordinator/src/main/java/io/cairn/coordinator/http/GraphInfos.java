@@ -1,8 +1,8 @@
 package io.cairn.coordinator.http;
 
 import io.cairn.admin.answer.GraphInfo;
-import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.graph.OperatorNode;
 import java.util.List;
 
 /** Describes a job's graph for the HTTP API. */

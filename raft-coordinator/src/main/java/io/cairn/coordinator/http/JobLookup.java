@@ -2,12 +2,12 @@ package io.cairn.coordinator.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import io.cairn.coordinator.checkpoint.rules.NameHistory;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.graph.OperatorNode;
+import io.cairn.coordinator.state.rules.restores.NameHistory;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.protocol.CheckpointState;
 import java.util.UUID;
 import java.util.function.Predicate;

@@ -1,9 +1,9 @@
 package io.cairn.coordinator.inspection;
 
-import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.Placement;
-import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.value.Text;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.inspection;
 
-import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.replication.NotLeaderException;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.inspection;
 
-import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.state.value.JobId;
 import java.util.OptionalInt;
 
 /**

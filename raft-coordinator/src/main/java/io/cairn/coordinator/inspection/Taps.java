@@ -1,8 +1,8 @@
 package io.cairn.coordinator.inspection;
 
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.value.AgentId;
+import io.cairn.coordinator.state.value.JobId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

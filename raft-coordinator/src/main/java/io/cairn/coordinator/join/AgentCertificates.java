@@ -1,6 +1,6 @@
 package io.cairn.coordinator.join;
 
-import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.process.tls.Issuer;
 import io.cairn.process.tls.PeerName;
 import java.io.IOException;

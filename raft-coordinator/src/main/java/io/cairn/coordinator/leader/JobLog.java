@@ -1,7 +1,7 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.admin.answer.LogLine;
-import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.process.logging.PrintedShare;
 import java.util.ArrayDeque;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package io.cairn.coordinator.leader;
 
-import io.cairn.coordinator.checkpoint.state.JobSpec;
-import io.cairn.coordinator.checkpoint.state.Library;
-import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.Field;
+import io.cairn.coordinator.state.model.JobSpec;
+import io.cairn.coordinator.state.model.Library;
+import io.cairn.coordinator.state.value.AgentId;
+import io.cairn.coordinator.state.value.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

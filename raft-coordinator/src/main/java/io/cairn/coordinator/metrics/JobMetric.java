@@ -1,10 +1,10 @@
 package io.cairn.coordinator.metrics;
 
-import io.cairn.coordinator.checkpoint.rules.Slots;
-import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.Pace;
+import io.cairn.coordinator.state.rules.slots.Slots;
+import io.cairn.coordinator.state.setting.CheckpointSchedule;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.Pace;
 import io.cairn.coordinator.protocol.CheckpointState;
 import java.util.List;
 import java.util.function.Function;

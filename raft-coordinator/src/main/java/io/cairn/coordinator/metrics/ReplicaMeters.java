@@ -1,12 +1,12 @@
 package io.cairn.coordinator.metrics;
 
-import io.cairn.coordinator.alarm.Ages;
-import io.cairn.coordinator.checkpoint.member.LeaderChange;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.cluster.Ages;
 import io.cairn.coordinator.replication.Leadership;
 import io.cairn.coordinator.replication.ReplicaGroup;
 import io.cairn.coordinator.replication.ReplicaStatus;
 import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.coordinator.state.member.LeaderChange;
+import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.process.Daemons;
 import io.cairn.process.metrics.Metrics;
 import io.micrometer.core.instrument.FunctionCounter;

@@ -1,8 +1,8 @@
 package io.cairn.coordinator.metrics;
 
-import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.Outcome;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.replication.AppliedListener;
 import io.cairn.coordinator.replication.Lateness;
 import io.cairn.coordinator.replication.Leadership;

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.progress;
 
-import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.graph.OperatorNode;
 
 /**
  * Distinguishes the control operator, which Cairn adds to a Flink job, from the operators that

@@ -1,8 +1,8 @@
 package io.cairn.coordinator.progress;
 
-import io.cairn.coordinator.checkpoint.failure.Failure;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.state.failure.Failure;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.JobStatus;
 import java.util.Comparator;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import io.cairn.admin.answer.JobHealth;
 import io.cairn.admin.answer.JobHealth.Count;
 import io.cairn.admin.answer.JobHealth.Sink;
 import io.cairn.admin.answer.JobHealth.UnreachableInput;
-import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.state.graph.OperatorNode;
 import io.cairn.coordinator.progress.TaskHealth.Delivery;
 import io.cairn.coordinator.progress.TaskHealth.InputTrouble;
 import io.cairn.coordinator.progress.TaskHealth.Tally;

@@ -1,8 +1,8 @@
 package io.cairn.coordinator.progress;
 
-import io.cairn.coordinator.checkpoint.graph.Edge;
-import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.state.graph.Edge;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.graph.OperatorNode;
 import io.cairn.coordinator.progress.TaskCounters.Doing;
 import java.util.ArrayDeque;
 import java.util.Deque;

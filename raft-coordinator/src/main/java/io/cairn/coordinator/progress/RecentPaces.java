@@ -1,6 +1,6 @@
 package io.cairn.coordinator.progress;
 
-import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.state.value.JobId;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.cairn.coordinator.progress;
 
-import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.Upgrade;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.Upgrade;
 import io.cairn.process.OperatorNames;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.progress;
 
-import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.state.graph.OperatorNode;
 import io.cairn.coordinator.progress.TaskCounters.Time;
 import java.time.Instant;
 import java.time.ZoneOffset;

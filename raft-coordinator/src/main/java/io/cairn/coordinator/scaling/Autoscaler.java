@@ -1,16 +1,16 @@
 package io.cairn.coordinator.scaling;
 
-import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import io.cairn.coordinator.checkpoint.rules.JobChange;
-import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobLoad;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.checkpoint.state.Scaling;
-import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.graph.OperatorNode;
+import io.cairn.coordinator.state.model.JobChange;
+import io.cairn.coordinator.state.setting.Setting;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobLoad;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.model.Scaling;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.progress.ReportedProgress;
 import io.cairn.coordinator.progress.TaskCounters;
 import io.cairn.coordinator.progress.TaskPace;

@@ -1,16 +1,16 @@
 package io.cairn.coordinator.scaling;
 
-import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.rules.SlotShares;
-import io.cairn.coordinator.checkpoint.rules.Slots;
-import io.cairn.coordinator.checkpoint.setting.JobSettings;
-import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobLoad;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.ParallelismRange;
-import io.cairn.coordinator.checkpoint.state.Scaling;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.rules.slots.SlotShares;
+import io.cairn.coordinator.state.rules.slots.Slots;
+import io.cairn.coordinator.state.setting.JobSettings;
+import io.cairn.coordinator.state.setting.Setting;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobLoad;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.ParallelismRange;
+import io.cairn.coordinator.state.model.Scaling;
 import io.cairn.coordinator.progress.Spans;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,12 +1,12 @@
 package io.cairn.coordinator.scaling;
 
-import io.cairn.coordinator.checkpoint.graph.Edge;
-import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.state.JobLoad;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.Scaling;
+import io.cairn.coordinator.state.graph.Edge;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.graph.OperatorNode;
+import io.cairn.coordinator.state.setting.Setting;
+import io.cairn.coordinator.state.model.JobLoad;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.Scaling;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

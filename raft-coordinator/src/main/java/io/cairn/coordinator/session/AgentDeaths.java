@@ -1,7 +1,7 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.leader.agents.AgentLiveness;
 import io.cairn.coordinator.replication.election.LeaderWatch.ProbeResult;
 import java.util.HashMap;

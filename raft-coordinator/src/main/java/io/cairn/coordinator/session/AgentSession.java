@@ -1,14 +1,14 @@
 package io.cairn.coordinator.session;
 
 import io.cairn.admin.answer.LogLine;
-import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.Placement;
-import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.Incarnation;
-import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.value.AgentId;
+import io.cairn.coordinator.state.value.Incarnation;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.codec.RecordCodec;
-import io.cairn.coordinator.leader.CopyBoard;
+import io.cairn.coordinator.leader.placement.CopyBoard;
 import io.cairn.coordinator.leader.JobPlans;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.agents.AgentLiveness;

@@ -1,14 +1,14 @@
 package io.cairn.coordinator.session;
 
 import io.cairn.api.SinceLevel;
-import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
-import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.Placement;
-import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.state.graph.FailoverRegions;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.model.AttemptState;
+import io.cairn.coordinator.state.model.BadRecordOverride;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.replication.Term;

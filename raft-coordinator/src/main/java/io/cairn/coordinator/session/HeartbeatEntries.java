@@ -1,6 +1,6 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.state.value.AgentId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

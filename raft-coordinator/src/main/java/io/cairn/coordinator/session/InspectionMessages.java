@@ -1,8 +1,8 @@
 package io.cairn.coordinator.session;
 
 import com.google.protobuf.ByteString;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.inspection.ClientQuestions;
 import io.cairn.coordinator.inspection.KeyLookups;

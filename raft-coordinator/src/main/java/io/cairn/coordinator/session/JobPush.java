@@ -1,10 +1,10 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.checkpoint.rules.Slots;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.Placement;
-import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.state.rules.slots.Slots;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.replication.Term;
 import io.cairn.protocol.channel.FramedConnection;

@@ -1,15 +1,15 @@
 package io.cairn.coordinator.session;
 
 import io.cairn.api.SinceLevel;
-import io.cairn.coordinator.checkpoint.graph.RegionAttempts;
-import io.cairn.coordinator.checkpoint.setting.JobSettings;
-import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.checkpoint.state.SavepointName;
-import io.cairn.coordinator.checkpoint.state.Upgrade;
-import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.state.graph.RegionAttempts;
+import io.cairn.coordinator.state.setting.JobSettings;
+import io.cairn.coordinator.state.setting.Setting;
+import io.cairn.coordinator.state.model.AttemptState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.model.SavepointName;
+import io.cairn.coordinator.state.model.Upgrade;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.leader.CodeChange;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.SavepointInfo;

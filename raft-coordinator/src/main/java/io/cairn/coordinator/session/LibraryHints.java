@@ -1,9 +1,9 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.checkpoint.state.Library;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.model.Library;
 import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.protocol.v1.HeartbeatReply;
 import io.cairn.protocol.v1.LibrariesInUse;

@@ -1,10 +1,10 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.checkpoint.member.Symptom;
-import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.AgentStatus;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.state.member.Symptom;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.model.AgentStatus;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.process.health.Reading;
 import io.cairn.protocol.v1.OwnProbes;
 import io.cairn.protocol.v1.ProbeReading;

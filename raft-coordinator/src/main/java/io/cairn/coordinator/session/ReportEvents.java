@@ -2,12 +2,12 @@ package io.cairn.coordinator.session;
 
 import com.google.protobuf.ByteString;
 import io.cairn.api.SinceLevel;
-import io.cairn.coordinator.checkpoint.event.Batch;
-import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
-import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.setting.SalvageWait;
-import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.state.event.Batch;
+import io.cairn.coordinator.state.event.CheckpointEvent;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.setting.SalvageWait;
+import io.cairn.coordinator.state.value.TaskPhase;
 import io.cairn.coordinator.codec.AckRunCodec;
 import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.process.PrivateText;

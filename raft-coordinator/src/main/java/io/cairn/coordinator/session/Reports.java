@@ -1,9 +1,9 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.setting.SalvageWait;
-import io.cairn.coordinator.checkpoint.state.Outcome;
+import io.cairn.coordinator.state.event.AgentEvent;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.setting.SalvageWait;
+import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.leader.agents.AgentTroubles;
 import io.cairn.coordinator.replication.CommandRejectedException;
 import io.cairn.coordinator.replication.ReplicatedState;

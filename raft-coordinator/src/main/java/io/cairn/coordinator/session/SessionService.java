@@ -1,6 +1,6 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.agents.AgentLiveness;
 import io.cairn.coordinator.replication.AppliedListener;

@@ -1,13 +1,13 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.AgentStatus;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.Incarnation;
-import io.cairn.coordinator.checkpoint.value.JobId;
-import io.cairn.coordinator.leader.CopyBoard;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.model.AgentStatus;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.value.AgentId;
+import io.cairn.coordinator.state.value.Incarnation;
+import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.leader.placement.CopyBoard;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.agents.AgentKills;
 import io.cairn.coordinator.leader.agents.AgentLiveness;

@@ -1,12 +1,12 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobCounters;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.JobId;
-import io.cairn.coordinator.leader.files.StorePaths;
+import io.cairn.coordinator.state.model.AttemptState;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobCounters;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.value.AgentId;
+import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.leader.store.StorePaths;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.protocol.v1.JobStatistics;
 import java.util.Optional;

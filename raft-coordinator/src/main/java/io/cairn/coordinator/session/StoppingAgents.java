@@ -1,12 +1,12 @@
 package io.cairn.coordinator.session;
 
 import io.cairn.api.SinceLevel;
-import io.cairn.coordinator.checkpoint.rules.JobChange;
-import io.cairn.coordinator.checkpoint.rules.Slots;
-import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.state.model.JobChange;
+import io.cairn.coordinator.state.rules.slots.Slots;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.value.AgentId;
 
 /**
  * Decides how long an agent that has been told to stop should keep running. It stays while a job

@@ -1,8 +1,8 @@
 package io.cairn.coordinator.sickness;
 
-import io.cairn.coordinator.checkpoint.member.Symptom;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.state.member.Symptom;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
 import io.cairn.process.health.Reading;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.sickness;
 
-import io.cairn.coordinator.checkpoint.member.Symptom;
+import io.cairn.coordinator.state.member.Symptom;
 import io.cairn.process.health.Reading;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.sickness;
 
-import io.cairn.coordinator.checkpoint.member.Exclusion;
-import io.cairn.coordinator.checkpoint.member.Symptom;
+import io.cairn.coordinator.state.member.Exclusion;
+import io.cairn.coordinator.state.member.Symptom;
 
 /**
  * One symptom of one member.

@@ -2,8 +2,8 @@ package io.cairn.coordinator.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.state.event.MemberEvent;
+import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.codec.SnapshotCodec;
 import io.cairn.coordinator.metrics.JobMeters;
 import java.io.ByteArrayInputStream;

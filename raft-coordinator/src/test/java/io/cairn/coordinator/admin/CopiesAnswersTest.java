@@ -6,15 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.coordinator.admin.views.Reads;
-import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.cluster.Forwarding;
 import io.cairn.coordinator.cluster.LeaderRoute;
 import io.cairn.coordinator.cluster.PeerClient;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.Caller;
-import io.cairn.coordinator.leader.JobCopies;
-import io.cairn.coordinator.leader.Standby;
+import io.cairn.coordinator.leader.placement.JobCopies;
+import io.cairn.coordinator.leader.placement.Standby;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.CurrentMembership;
 import io.cairn.coordinator.replication.Membership;

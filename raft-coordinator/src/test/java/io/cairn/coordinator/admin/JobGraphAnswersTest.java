@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.admin.answer.LogLine;
-import io.cairn.coordinator.checkpoint.Samples;
-import io.cairn.coordinator.checkpoint.Scenario;
-import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
-import io.cairn.coordinator.checkpoint.value.JobId;
-import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.state.Samples;
+import io.cairn.coordinator.state.Scenario;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.event.MemberEvent;
+import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.state.value.TaskPhase;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -3,7 +3,7 @@ package io.cairn.coordinator.admin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.state.value.JobId;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;

@@ -2,8 +2,8 @@ package io.cairn.coordinator.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
-import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.state.event.MemberEvent;
+import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.process.security.Role;
 import java.nio.file.Path;
 import java.util.List;

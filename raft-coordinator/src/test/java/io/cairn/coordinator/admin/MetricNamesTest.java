@@ -3,14 +3,14 @@ package io.cairn.coordinator.admin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.alarm.Ages;
-import io.cairn.coordinator.checkpoint.event.HealthEvent;
-import io.cairn.coordinator.checkpoint.member.Symptom;
+import io.cairn.coordinator.cluster.Ages;
 import io.cairn.coordinator.metrics.JobMeters;
 import io.cairn.coordinator.metrics.ReplicaMeters;
 import io.cairn.coordinator.metrics.SessionMeters;
 import io.cairn.coordinator.metrics.TimedProposals;
 import io.cairn.coordinator.session.SessionLoad;
+import io.cairn.coordinator.state.event.HealthEvent;
+import io.cairn.coordinator.state.member.Symptom;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.admin;
 
-import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.inspection.KeyLookups;
 import io.cairn.coordinator.inspection.TapEntry;
 import java.util.List;

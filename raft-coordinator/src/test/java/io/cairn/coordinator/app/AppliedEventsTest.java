@@ -2,13 +2,13 @@ package io.cairn.coordinator.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.coordinator.checkpoint.StateMachine;
-import io.cairn.coordinator.checkpoint.Step;
-import io.cairn.coordinator.checkpoint.Walk;
-import io.cairn.coordinator.checkpoint.event.Batch;
-import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.state.StateMachine;
+import io.cairn.coordinator.state.Step;
+import io.cairn.coordinator.state.Walk;
+import io.cairn.coordinator.state.event.Batch;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.replication.AppliedListener.Applied;
 import io.cairn.coordinator.replication.Term;

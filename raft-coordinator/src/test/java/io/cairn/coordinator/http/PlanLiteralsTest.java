@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.admin.Answers;
 import io.cairn.admin.answer.GraphInfo;
-import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.state.graph.OperatorNode;
 import org.junit.jupiter.api.Test;
 
 class PlanLiteralsTest {

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.state.value.AgentId;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.process.diagnostics.Diagnostic;
 import java.time.Duration;

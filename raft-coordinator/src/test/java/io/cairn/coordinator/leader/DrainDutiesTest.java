@@ -4,13 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.checkpoint.Samples;
-import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
-import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.leader.duties.CheckpointDuties;
 import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.state.Samples;
+import io.cairn.coordinator.state.event.AgentEvent;
+import io.cairn.coordinator.state.event.CheckpointEvent;
+import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.value.AgentId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package io.cairn.coordinator.leader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.admin.answer.LogLine;
-import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.state.value.JobId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.Pools;
+import io.cairn.coordinator.state.value.AgentId;
+import io.cairn.coordinator.state.value.Pools;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

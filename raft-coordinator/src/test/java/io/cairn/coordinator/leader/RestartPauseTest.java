@@ -3,10 +3,11 @@ package io.cairn.coordinator.leader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.setting.JobSettings;
-import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.leader.placement.RestartPause;
+import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.setting.JobSettings;
+import io.cairn.coordinator.state.setting.Setting;
+import io.cairn.coordinator.state.value.TaskPhase;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

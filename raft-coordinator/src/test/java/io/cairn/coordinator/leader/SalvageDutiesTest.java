@@ -2,16 +2,18 @@ package io.cairn.coordinator.leader;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.coordinator.checkpoint.Samples;
-import io.cairn.coordinator.checkpoint.SeveralJobs;
-import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
-import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.setting.SalvageWait;
-import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.checkpoint.state.Placement;
-import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.leader.duties.SalvageDuties;
+import io.cairn.coordinator.leader.placement.RestartPause;
 import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.state.Samples;
+import io.cairn.coordinator.state.SeveralJobs;
+import io.cairn.coordinator.state.event.AgentEvent;
+import io.cairn.coordinator.state.event.CheckpointEvent;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.setting.SalvageWait;
+import io.cairn.coordinator.state.value.TaskPhase;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

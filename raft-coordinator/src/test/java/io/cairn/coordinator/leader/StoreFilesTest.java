@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.codec.MetadataCodec;
-import io.cairn.coordinator.leader.files.BlobOwnership;
-import io.cairn.coordinator.leader.files.ForeignStoreException;
-import io.cairn.coordinator.leader.files.MetadataFiles;
+import io.cairn.coordinator.leader.store.BlobOwnership;
+import io.cairn.coordinator.leader.store.ForeignStoreException;
+import io.cairn.coordinator.leader.store.MetadataFiles;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.value.CheckpointId;

@@ -2,14 +2,14 @@ package io.cairn.coordinator.progress;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.coordinator.checkpoint.Samples;
-import io.cairn.coordinator.checkpoint.SeveralJobs;
-import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.failure.Failure;
-import io.cairn.coordinator.checkpoint.failure.FailureHistory;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.state.Samples;
+import io.cairn.coordinator.state.SeveralJobs;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.failure.Failure;
+import io.cairn.coordinator.state.failure.FailureHistory;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.value.TaskPhase;
 import io.cairn.coordinator.codec.SnapshotCodec;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.io.ByteArrayInputStream;

@@ -3,11 +3,11 @@ package io.cairn.coordinator.progress;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.admin.answer.JobFlow;
-import io.cairn.coordinator.checkpoint.graph.Edge;
-import io.cairn.coordinator.checkpoint.graph.Edge.Partitioning;
-import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import io.cairn.coordinator.checkpoint.graph.OperatorNode.Kind;
+import io.cairn.coordinator.state.graph.Edge;
+import io.cairn.coordinator.state.graph.Edge.Partitioning;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.graph.OperatorNode;
+import io.cairn.coordinator.state.graph.OperatorNode.Kind;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

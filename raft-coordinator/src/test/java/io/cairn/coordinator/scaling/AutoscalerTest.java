@@ -3,13 +3,13 @@ package io.cairn.coordinator.scaling;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.alarm.Ages;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.alarm.StateAlarms;
-import io.cairn.coordinator.checkpoint.rules.Slots;
-import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.state.Scaling;
+import io.cairn.coordinator.cluster.Ages;
+import io.cairn.coordinator.state.model.Scaling;
+import io.cairn.coordinator.state.rules.slots.Slots;
+import io.cairn.coordinator.state.setting.Setting;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;

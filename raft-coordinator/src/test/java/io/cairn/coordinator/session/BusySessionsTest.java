@@ -3,9 +3,9 @@ package io.cairn.coordinator.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
-import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.state.event.MemberEvent;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.agents.AgentLiveness;
 import io.cairn.coordinator.replication.ClusterMember;

@@ -1,16 +1,16 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
-import io.cairn.coordinator.checkpoint.setting.JobSettings;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.leader.LeaderLoop;
-import io.cairn.coordinator.leader.LeaderSettings;
+import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.event.MemberEvent;
+import io.cairn.coordinator.state.setting.JobSettings;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.leader.loop.LeaderLoop;
+import io.cairn.coordinator.leader.loop.LeaderSettings;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.Scenario;
 import io.cairn.coordinator.leader.agents.AgentLiveness;
-import io.cairn.coordinator.leader.files.StoreThreads;
+import io.cairn.coordinator.leader.store.StoreThreads;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.CheckpointStatus;
 import io.cairn.coordinator.protocol.value.CheckpointId;

@@ -2,12 +2,12 @@ package io.cairn.coordinator.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
-import io.cairn.coordinator.checkpoint.setting.JobSettings;
-import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.checkpoint.state.Library;
+import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.event.MemberEvent;
+import io.cairn.coordinator.state.setting.JobSettings;
+import io.cairn.coordinator.state.setting.Setting;
+import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.model.Library;
 import io.cairn.coordinator.leader.Scenario;
 import io.cairn.coordinator.protocol.CheckpointStatus;
 import io.cairn.protocol.FormatLevel;

@@ -2,17 +2,17 @@ package io.cairn.coordinator.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.coordinator.checkpoint.Samples;
-import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
-import io.cairn.coordinator.checkpoint.setting.SalvageWait;
-import io.cairn.coordinator.checkpoint.state.Placement;
-import io.cairn.coordinator.checkpoint.state.StopMode;
-import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.Incarnation;
-import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.state.Samples;
+import io.cairn.coordinator.state.event.AgentEvent;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.event.MemberEvent;
+import io.cairn.coordinator.state.setting.SalvageWait;
+import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.model.StopMode;
+import io.cairn.coordinator.state.value.AgentId;
+import io.cairn.coordinator.state.value.Incarnation;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.agents.AgentLiveness;
 import io.cairn.coordinator.replication.ClusterMember;

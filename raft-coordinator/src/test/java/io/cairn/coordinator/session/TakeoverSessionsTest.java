@@ -3,8 +3,8 @@ package io.cairn.coordinator.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
-import io.cairn.coordinator.checkpoint.setting.Setting;
+import io.cairn.coordinator.state.event.MemberEvent;
+import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.leader.Scenario;
 import io.cairn.coordinator.protocol.CheckpointStatus;
 import io.cairn.protocol.FormatLevel;

@@ -2,7 +2,7 @@ package io.cairn.coordinator.sickness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.coordinator.checkpoint.member.Symptom;
+import io.cairn.coordinator.state.member.Symptom;
 import io.cairn.coordinator.leader.Scenario;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.process.health.Reading;

@@ -5,7 +5,7 @@ import io.cairn.admin.answer.AgentInfo;
 import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
-import io.cairn.coordinator.checkpoint.value.Pools;
+import io.cairn.coordinator.state.value.Pools;
 import io.cairn.process.ExitCode;
 import io.cairn.process.HostPort;
 import java.util.List;

@@ -17,7 +17,7 @@ import io.cairn.cli.wanted.JobChange.Action;
 import io.cairn.cli.wanted.JobPlanning;
 import io.cairn.cli.wanted.WantedJob;
 import io.cairn.cli.wanted.WantedParallelism;
-import io.cairn.coordinator.checkpoint.value.Pools;
+import io.cairn.coordinator.state.value.Pools;
 import io.cairn.process.ExitCode;
 import java.io.IOException;
 import java.time.Duration;

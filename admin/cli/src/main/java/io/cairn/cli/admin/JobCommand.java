@@ -8,7 +8,7 @@ import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.client.Confirmation;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
-import io.cairn.coordinator.checkpoint.value.Pools;
+import io.cairn.coordinator.state.value.Pools;
 import io.cairn.process.ExitCode;
 import java.util.ArrayList;
 import java.util.List;

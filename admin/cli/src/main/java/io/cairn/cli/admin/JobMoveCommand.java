@@ -6,7 +6,7 @@ import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.client.Confirmation;
 import io.cairn.cli.client.PoolName;
 import io.cairn.cli.wanted.Deployments;
-import io.cairn.coordinator.checkpoint.value.Pools;
+import io.cairn.coordinator.state.value.Pools;
 import io.cairn.process.ExitCode;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -4,7 +4,7 @@ import io.cairn.admin.AdminClient;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.MoveInfo;
 import io.cairn.cli.CliException;
-import io.cairn.coordinator.checkpoint.value.Pools;
+import io.cairn.coordinator.state.value.Pools;
 import io.cairn.process.ExitCode;
 import java.util.function.Consumer;
 

@@ -16,7 +16,7 @@ import io.cairn.cli.wanted.JobVersion;
 import io.cairn.cli.wanted.PlannedGraphs;
 import io.cairn.cli.wanted.RollbackOptions;
 import io.cairn.cli.wanted.WantedParallelism;
-import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
+import io.cairn.coordinator.state.model.UpgradeRequest;
 import io.cairn.process.ExitCode;
 import java.time.Duration;
 import java.util.List;

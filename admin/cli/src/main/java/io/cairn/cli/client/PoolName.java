@@ -1,6 +1,6 @@
 package io.cairn.cli.client;
 
-import io.cairn.coordinator.checkpoint.value.Pools;
+import io.cairn.coordinator.state.value.Pools;
 import picocli.CommandLine;
 
 /** Checks the name of a pool on the command line. */

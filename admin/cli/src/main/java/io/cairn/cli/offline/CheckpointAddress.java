@@ -6,7 +6,7 @@ import io.cairn.cli.CliException;
 import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.client.CheckpointName;
 import io.cairn.cli.output.OutputOptions;
-import io.cairn.coordinator.leader.files.StorePaths;
+import io.cairn.coordinator.leader.store.StorePaths;
 import io.cairn.process.ExitCode;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;

@@ -9,7 +9,7 @@ import io.cairn.cli.output.OutputOptions;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
 import io.cairn.cli.terminal.Words;
-import io.cairn.coordinator.checkpoint.state.Library;
+import io.cairn.coordinator.state.model.Library;
 import io.cairn.coordinator.codec.StoredMetadata;
 import io.cairn.process.ExitCode;
 import io.cairn.process.VisibleText;

@@ -1,6 +1,6 @@
 package io.cairn.cli.offline;
 
-import io.cairn.coordinator.leader.files.StorePaths;
+import io.cairn.coordinator.leader.store.StorePaths;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
 import java.time.Duration;

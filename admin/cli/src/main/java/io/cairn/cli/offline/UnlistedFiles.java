@@ -6,7 +6,7 @@ import io.cairn.cli.CliException;
 import io.cairn.cli.TypedPlace;
 import io.cairn.cli.client.AdminOptions;
 import io.cairn.coordinator.codec.StoredMetadata;
-import io.cairn.coordinator.leader.files.MetadataFiles;
+import io.cairn.coordinator.leader.store.MetadataFiles;
 import io.cairn.process.ExitCode;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;

@@ -2,7 +2,7 @@ package io.cairn.cli.operations;
 
 import io.cairn.cli.offline.Publication;
 import io.cairn.cli.offline.StoredCheckpoint;
-import io.cairn.coordinator.checkpoint.state.Library;
+import io.cairn.coordinator.state.model.Library;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobOutput;

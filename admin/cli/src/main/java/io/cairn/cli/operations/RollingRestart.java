@@ -12,7 +12,7 @@ import io.cairn.cli.admin.DrainWait;
 import io.cairn.cli.admin.MoveWait;
 import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.wanted.Deployments;
-import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.process.ExitCode;
 import io.cairn.process.HostPort;
 import java.util.ArrayList;

@@ -14,7 +14,7 @@ import io.cairn.cli.state.file.StateTable;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Words;
 import io.cairn.cli.wanted.DescribedJob;
-import io.cairn.coordinator.checkpoint.state.SavepointName;
+import io.cairn.coordinator.state.model.SavepointName;
 import io.cairn.process.ExitCode;
 import io.cairn.statereader.InspectException;
 import io.cairn.statereader.OperatorReader;

@@ -2,7 +2,7 @@ package io.cairn.cli.state;
 
 import io.cairn.cli.offline.StoredCheckpoint;
 import io.cairn.cli.terminal.Words;
-import io.cairn.coordinator.leader.files.StorePaths;
+import io.cairn.coordinator.leader.store.StorePaths;
 import io.cairn.statereader.InspectException;
 import io.cairn.statereader.KeyRows;
 import io.cairn.statereader.OperatorReader;

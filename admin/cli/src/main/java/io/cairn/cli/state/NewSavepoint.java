@@ -4,7 +4,7 @@ import io.cairn.cli.offline.CheckpointAddress;
 import io.cairn.cli.offline.StoredCheckpoint;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.codec.StoredMetadata;
-import io.cairn.coordinator.leader.files.StorePaths;
+import io.cairn.coordinator.leader.store.StorePaths;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.statereader.InspectException;

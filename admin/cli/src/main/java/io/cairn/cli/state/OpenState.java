@@ -7,7 +7,7 @@ import io.cairn.agent.app.DeclaredState;
 import io.cairn.api.bare.TableDecoder;
 import io.cairn.cli.offline.CheckpointAddress;
 import io.cairn.cli.terminal.Look;
-import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.state.graph.OperatorNode;
 import io.cairn.coordinator.codec.StoredMetadata;
 import io.cairn.statereader.InspectException;
 import io.cairn.statereader.OperatorReader;

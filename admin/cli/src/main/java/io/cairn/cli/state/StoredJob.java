@@ -1,7 +1,7 @@
 package io.cairn.cli.state;
 
 import io.cairn.cli.offline.StoredCheckpoint;
-import io.cairn.coordinator.leader.files.StorePaths;
+import io.cairn.coordinator.leader.store.StorePaths;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.CorruptSnapshotException;

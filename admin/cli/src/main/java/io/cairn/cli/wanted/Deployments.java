@@ -2,7 +2,7 @@ package io.cairn.cli.wanted;
 
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
-import io.cairn.coordinator.checkpoint.setting.Setting;
+import io.cairn.coordinator.state.setting.Setting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -14,7 +14,7 @@ import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
 import io.cairn.api.JobDefinitionException;
-import io.cairn.coordinator.checkpoint.value.Pools;
+import io.cairn.coordinator.state.value.Pools;
 import io.cairn.process.security.SecretArguments;
 import java.io.IOException;
 import java.io.InputStream;

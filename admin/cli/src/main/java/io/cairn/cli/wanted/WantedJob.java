@@ -1,8 +1,8 @@
 package io.cairn.cli.wanted;
 
-import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.value.Pools;
+import io.cairn.coordinator.state.graph.OperatorNode;
+import io.cairn.coordinator.state.setting.Setting;
+import io.cairn.coordinator.state.value.Pools;
 import io.cairn.process.config.ConfigSection;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,12 +2,12 @@ package io.cairn.cli.offline;
 
 import io.cairn.api.Serializers;
 import io.cairn.api.ValueState;
-import io.cairn.coordinator.checkpoint.graph.Edge;
-import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import io.cairn.coordinator.checkpoint.setting.JobSettings;
-import io.cairn.coordinator.checkpoint.state.JobSpec;
-import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.state.graph.Edge;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.graph.OperatorNode;
+import io.cairn.coordinator.state.setting.JobSettings;
+import io.cairn.coordinator.state.model.JobSpec;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.codec.StoredMetadata;
 import io.cairn.coordinator.protocol.CheckpointKind;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.cairn.cli.offline.Publication;
 import io.cairn.cli.offline.StoredCheckpoint;
-import io.cairn.coordinator.checkpoint.state.Library;
+import io.cairn.coordinator.state.model.Library;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.codec.StoredMetadata;
 import io.cairn.storage.blob.BlobInfo;

@@ -4,7 +4,7 @@ import io.cairn.admin.AdminException;
 import io.cairn.cli.CliException;
 import io.cairn.cli.demo.FlightDelaysJob;
 import io.cairn.cli.demo.InputFile;
-import io.cairn.coordinator.checkpoint.value.Pools;
+import io.cairn.coordinator.state.value.Pools;
 import io.cairn.examples.flights.BadLinePolicy;
 import io.cairn.examples.flights.FlightsCsv;
 import io.cairn.examples.flights.FlightsCsvException;

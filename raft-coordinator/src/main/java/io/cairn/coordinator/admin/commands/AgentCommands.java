@@ -1,8 +1,8 @@
 package io.cairn.coordinator.admin.commands;
 
-import io.cairn.coordinator.checkpoint.event.AgentEvent;
-import io.cairn.coordinator.checkpoint.event.HealthEvent;
-import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.state.event.AgentEvent;
+import io.cairn.coordinator.state.event.HealthEvent;
+import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;

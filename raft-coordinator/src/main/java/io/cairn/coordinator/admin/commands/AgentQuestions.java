@@ -2,10 +2,10 @@ package io.cairn.coordinator.admin.commands;
 
 import com.google.protobuf.ByteString;
 import io.cairn.admin.Answers;
-import io.cairn.coordinator.checkpoint.state.AgentStatus;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.Placement;
-import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.state.model.AgentStatus;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.inspection.ClientQuestions;
 import io.cairn.coordinator.leader.LiveProgress;

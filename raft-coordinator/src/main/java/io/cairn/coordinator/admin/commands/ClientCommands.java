@@ -2,12 +2,12 @@ package io.cairn.coordinator.admin.commands;
 
 import com.google.protobuf.ByteString;
 import io.cairn.admin.answer.AnswerPage;
-import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.AgentStatus;
-import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.model.AgentStatus;
+import io.cairn.coordinator.state.model.AttemptState;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.cluster.LeaderRoute;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Body.OptionalField;

@@ -1,14 +1,14 @@
 package io.cairn.coordinator.admin.commands;
 
 import io.cairn.admin.answer.Accepted;
-import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
-import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.event.TimelineEvent;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.Outcome;
-import io.cairn.coordinator.checkpoint.value.RuleLevel;
-import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.state.event.CheckpointEvent;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.event.TimelineEvent;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.Outcome;
+import io.cairn.coordinator.state.value.RuleLevel;
+import io.cairn.coordinator.state.value.Text;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.JobLookup;

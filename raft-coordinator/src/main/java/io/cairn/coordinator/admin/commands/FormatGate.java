@@ -1,14 +1,14 @@
 package io.cairn.coordinator.admin.commands;
 
 import io.cairn.api.SinceLevel;
-import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.graph.Edge;
-import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobSpec;
-import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.graph.Edge;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.graph.OperatorNode;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobSpec;
+import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.codec.RequiredLevel;
 import io.cairn.coordinator.http.Limits;
 import io.cairn.coordinator.http.ProblemException;

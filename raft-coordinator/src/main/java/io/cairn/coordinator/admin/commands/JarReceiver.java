@@ -5,7 +5,7 @@ import io.cairn.coordinator.http.Failures;
 import io.cairn.coordinator.http.Limits;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
-import io.cairn.coordinator.leader.files.StoreFit;
+import io.cairn.coordinator.leader.store.StoreFit;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;

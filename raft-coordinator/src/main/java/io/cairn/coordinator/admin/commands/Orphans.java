@@ -6,10 +6,10 @@ import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.Limits;
 import io.cairn.coordinator.http.Reply;
-import io.cairn.coordinator.leader.files.OrphanPlan;
-import io.cairn.coordinator.leader.files.OrphanPlan.Kept;
-import io.cairn.coordinator.leader.files.OrphanPlan.Orphan;
-import io.cairn.coordinator.leader.files.OrphanSweep;
+import io.cairn.coordinator.leader.store.OrphanPlan;
+import io.cairn.coordinator.leader.store.OrphanPlan.Kept;
+import io.cairn.coordinator.leader.store.OrphanPlan.Orphan;
+import io.cairn.coordinator.leader.store.OrphanSweep;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.admin.commands;
 
-import io.cairn.coordinator.checkpoint.state.JobSpec;
+import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.process.security.SecretArguments;

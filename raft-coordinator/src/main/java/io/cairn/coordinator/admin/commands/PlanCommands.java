@@ -1,9 +1,9 @@
 package io.cairn.coordinator.admin.commands;
 
 import io.cairn.admin.answer.PlanInfo;
-import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.state.Library;
-import io.cairn.coordinator.checkpoint.value.Pools;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.model.Library;
+import io.cairn.coordinator.state.value.Pools;
 import io.cairn.coordinator.cluster.LeaderRoute;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Body.OptionalField;

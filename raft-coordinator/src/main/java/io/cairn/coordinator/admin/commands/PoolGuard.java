@@ -1,14 +1,14 @@
 package io.cairn.coordinator.admin.commands;
 
-import io.cairn.coordinator.checkpoint.rules.NameHistory;
-import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.ForgottenName;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.RestoreWish;
-import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.Pools;
-import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.state.rules.restores.NameHistory;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.ForgottenName;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.RestoreWish;
+import io.cairn.coordinator.state.value.AgentId;
+import io.cairn.coordinator.state.value.Pools;
+import io.cairn.coordinator.state.value.Text;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.JobLookup;

@@ -1,10 +1,10 @@
 package io.cairn.coordinator.admin.commands;
 
-import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.member.CounterFloors;
-import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
-import io.cairn.coordinator.checkpoint.state.JobSpec;
-import io.cairn.coordinator.checkpoint.state.Library;
+import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.member.CounterFloors;
+import io.cairn.coordinator.state.model.ForeignCheckpoint;
+import io.cairn.coordinator.state.model.JobSpec;
+import io.cairn.coordinator.state.model.Library;
 import io.cairn.coordinator.cluster.LeaderRoute;
 import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.codec.StoredMetadata;
@@ -13,8 +13,8 @@ import io.cairn.coordinator.http.Body.OptionalField;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
-import io.cairn.coordinator.leader.files.BlobOwnership;
-import io.cairn.coordinator.leader.files.ForeignStoreException;
+import io.cairn.coordinator.leader.store.BlobOwnership;
+import io.cairn.coordinator.leader.store.ForeignStoreException;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobInput;

@@ -1,12 +1,12 @@
 package io.cairn.coordinator.admin.commands;
 
 import io.cairn.admin.answer.UsageInfo;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobSpec;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.Library;
-import io.cairn.coordinator.checkpoint.state.Placement;
-import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobSpec;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.Library;
+import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.cluster.LeaderRoute;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.Limits;

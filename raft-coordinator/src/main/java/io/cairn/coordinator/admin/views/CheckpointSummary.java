@@ -2,7 +2,7 @@ package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.CheckpointHistory;
 import io.cairn.admin.answer.CheckpointHistory.Statistics;
-import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.protocol.CheckpointState;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.ClusterEvent;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.http.Json;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.protocol.CheckpointState;

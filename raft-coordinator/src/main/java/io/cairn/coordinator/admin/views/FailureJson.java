@@ -1,8 +1,8 @@
 package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.FailureInfo;
-import io.cairn.coordinator.checkpoint.failure.Failure;
-import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.state.failure.Failure;
+import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.progress.FailingJob;
 import io.cairn.coordinator.progress.ShownNames;
 import io.cairn.process.PrivateText;

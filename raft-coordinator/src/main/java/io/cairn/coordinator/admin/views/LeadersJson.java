@@ -1,8 +1,8 @@
 package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.LeaderHistory;
-import io.cairn.coordinator.checkpoint.member.LeaderChange;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.state.member.LeaderChange;
+import io.cairn.coordinator.state.model.ClusterState;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,10 +2,10 @@ package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.Listing;
 import io.cairn.admin.answer.SavepointInfo;
-import io.cairn.coordinator.checkpoint.rules.NameHistory;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.leader.files.StorePaths;
+import io.cairn.coordinator.state.rules.restores.NameHistory;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.leader.store.StorePaths;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.CheckpointStatus;
 import java.util.ArrayList;

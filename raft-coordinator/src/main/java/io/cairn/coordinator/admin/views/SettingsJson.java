@@ -1,12 +1,12 @@
 package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.SettingsInfo;
-import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
-import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.setting.SettingsChange;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.state.setting.CheckpointSchedule;
+import io.cairn.coordinator.state.setting.Setting;
+import io.cairn.coordinator.state.setting.SettingsChange;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.value.RuleLevel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

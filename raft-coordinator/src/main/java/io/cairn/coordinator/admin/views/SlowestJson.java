@@ -1,7 +1,7 @@
 package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.CheckpointInfo;
-import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
 import io.cairn.coordinator.protocol.snapshot.TaskProgress;

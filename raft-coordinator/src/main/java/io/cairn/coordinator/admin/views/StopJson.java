@@ -1,8 +1,8 @@
 package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.JobInfo;
-import io.cairn.coordinator.checkpoint.state.JobSavepoints;
-import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.state.model.JobSavepoints;
+import io.cairn.coordinator.state.model.JobState;
 import org.jspecify.annotations.Nullable;
 
 /** Describes for the HTTP API why a job is about to end. */

@@ -1,14 +1,14 @@
 package io.cairn.coordinator.leader.agents;
 
-import io.cairn.coordinator.checkpoint.rules.KillRules;
-import io.cairn.coordinator.checkpoint.rules.Slots;
-import io.cairn.coordinator.checkpoint.state.AgentKill;
-import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.Placement;
-import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.state.rules.agents.KillRules;
+import io.cairn.coordinator.state.rules.slots.Slots;
+import io.cairn.coordinator.state.model.AgentKill;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.value.AgentId;
+import io.cairn.coordinator.state.value.JobId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package io.cairn.coordinator.leader.agents;
 
-import io.cairn.coordinator.checkpoint.member.Symptom;
-import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.Incarnation;
-import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.state.member.Symptom;
+import io.cairn.coordinator.state.value.AgentId;
+import io.cairn.coordinator.state.value.Incarnation;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.process.Patience;
 import io.cairn.process.health.Reading;
 import java.time.Duration;

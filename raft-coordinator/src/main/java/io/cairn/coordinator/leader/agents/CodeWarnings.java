@@ -1,10 +1,10 @@
 package io.cairn.coordinator.leader.agents;
 
-import io.cairn.coordinator.checkpoint.rules.KillRules;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.Placement;
-import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.state.rules.agents.KillRules;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.value.AgentId;
+import io.cairn.coordinator.state.value.Text;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.cairn.coordinator.leader.agents;
 
-import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.AgentStatus;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.Field;
-import io.cairn.coordinator.checkpoint.value.Incarnation;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.model.AgentStatus;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.value.AgentId;
+import io.cairn.coordinator.state.value.Field;
+import io.cairn.coordinator.state.value.Incarnation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.leader.agents;
 
-import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.Map;
 import java.util.Set;

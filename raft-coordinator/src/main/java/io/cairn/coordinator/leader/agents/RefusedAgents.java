@@ -1,10 +1,10 @@
 package io.cairn.coordinator.leader.agents;
 
 import io.cairn.admin.answer.ReplicaInfo;
-import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.AgentStatus;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.model.AgentStatus;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.value.AgentId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.leader.agents;
 
 import io.cairn.admin.answer.ReplicaInfo;
-import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.state.value.Text;
 import io.cairn.storage.blob.StoreWarning;
 import java.util.List;
 import java.util.Map;

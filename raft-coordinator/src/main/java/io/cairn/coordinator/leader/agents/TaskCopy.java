@@ -1,6 +1,6 @@
 package io.cairn.coordinator.leader.agents;
 
-import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.state.value.Text;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 
 /**

@@ -1,8 +1,8 @@
 package io.cairn.coordinator.leader.agents;
 
-import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import io.cairn.coordinator.checkpoint.value.Field;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.graph.OperatorNode;
+import io.cairn.coordinator.state.value.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.cairn.coordinator.http.Limits;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
-import io.cairn.coordinator.leader.files.StoreFit;
+import io.cairn.coordinator.leader.store.StoreFit;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

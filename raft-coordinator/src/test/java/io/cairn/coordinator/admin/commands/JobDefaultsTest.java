@@ -2,8 +2,8 @@ package io.cairn.coordinator.admin.commands;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.coordinator.checkpoint.Samples;
-import io.cairn.coordinator.checkpoint.setting.Setting;
+import io.cairn.coordinator.state.Samples;
+import io.cairn.coordinator.state.setting.Setting;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.admin.commands;
 
-import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.setting.Setting;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.codec.RequiredLevel;
 import io.cairn.protocol.FormatLevel;
 import java.util.ArrayList;

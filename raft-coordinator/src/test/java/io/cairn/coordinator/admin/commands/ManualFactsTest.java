@@ -9,14 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.member.MemberDirectory;
-import io.cairn.coordinator.checkpoint.setting.Setting;
-import io.cairn.coordinator.checkpoint.setting.SettingsHistory;
-import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
-import io.cairn.coordinator.checkpoint.state.ClusterLimits;
-import io.cairn.coordinator.checkpoint.state.History;
-import io.cairn.coordinator.checkpoint.state.JobSpec;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.member.MemberDirectory;
+import io.cairn.coordinator.state.setting.Setting;
+import io.cairn.coordinator.state.setting.SettingsHistory;
+import io.cairn.coordinator.state.model.BadRecordOverride;
+import io.cairn.coordinator.state.model.ClusterLimits;
+import io.cairn.coordinator.state.model.History;
+import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.process.security.Principal;
@@ -134,7 +134,7 @@ class ManualFactsTest {
 
   /** Reads a constant that the state machine keeps to itself. */
   private static long hidden(String type, String name) throws ReflectiveOperationException {
-    Field field = Class.forName("io.cairn.coordinator.checkpoint." + type).getDeclaredField(name);
+    Field field = Class.forName("io.cairn.coordinator.state." + type).getDeclaredField(name);
     field.setAccessible(true);
     return field.getLong(null);
   }

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.coordinator.admin.AdminFixture;
-import io.cairn.coordinator.checkpoint.event.CheckpointEvent;
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
-import io.cairn.coordinator.checkpoint.value.JobId;
-import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.state.event.CheckpointEvent;
+import io.cairn.coordinator.state.event.MemberEvent;
+import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.state.value.TaskPhase;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.protocol.AbortReason;
 import io.cairn.coordinator.protocol.value.CheckpointId;

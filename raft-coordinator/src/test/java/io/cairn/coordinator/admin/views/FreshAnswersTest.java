@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.admin.AdminFixture;
 import io.cairn.coordinator.admin.SilentGroup;
-import io.cairn.coordinator.checkpoint.event.JobEvent;
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
-import io.cairn.coordinator.checkpoint.value.JobId;
-import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.event.MemberEvent;
+import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.state.value.TaskPhase;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.Caller;

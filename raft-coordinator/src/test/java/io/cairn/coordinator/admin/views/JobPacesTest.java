@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.admin.answer.RecentProgress;
 import io.cairn.coordinator.admin.AdminFixture;
-import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.progress.RecentPaces;
 import io.cairn.coordinator.progress.TaskCounters;
 import io.cairn.coordinator.progress.TaskHealth;

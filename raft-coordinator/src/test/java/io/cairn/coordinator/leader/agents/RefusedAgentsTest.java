@@ -2,8 +2,8 @@ package io.cairn.coordinator.leader.agents;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.value.AgentId;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;

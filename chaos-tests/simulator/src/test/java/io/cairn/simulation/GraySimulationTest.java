@@ -1,0 +1,89 @@
+package io.cairn.simulation;
+
+import static net.bytebuddy.matcher.ElementMatchers.named;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import java.util.List;
+import java.util.Map;
+import net.bytebuddy.asm.AsmVisitorWrapper;
+import net.bytebuddy.asm.MemberSubstitution;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Runs the {@link GrayDrill}, and proves its checks with planted bugs. */
+@Tag("simulator")
+class GraySimulationTest {
+  private static final String JUDGEMENT = "io.cairn.coordinator.sickness.Judgement";
+  private static final String RULES = "io.cairn.coordinator.state.rules.";
+  private static final String LEADER = "io.cairn.coordinator.leader.";
+
+  @RegisterExtension final PlantedBugs planted = new PlantedBugs();
+
+  @Test
+  void theClusterGoesAroundSickMembersAndOnlyAroundThem() throws InterruptedException {
+    boolean full = Boolean.getBoolean("cairn.full");
+    Simulate.Summary summary = Simulate.seeds(Simulate.FIRST_SEED, full ? 1_000 : 50, Often.GRAY);
+    assertNull(summary.failed(), () -> Simulate.describe(summary.failed(), " --only gray"));
+    if (full) {
+      assertEquals(List.of(), GrayDrill.missed(summary.counts()));
+    }
+  }
+
+  /** Lets the calls of one method in another return false, 0 or null. */
+  private static AsmVisitorWrapper stub(String called, String caller) {
+    return MemberSubstitution.relaxed().method(named(called)).stub().on(named(caller));
+  }
+
+  @Test
+  void aMemberThatIsJudgedWithoutItsPeers() throws Exception {
+    planted.mustBeFound(
+        Walk.GRAY, "a healthy member is blamed", Map.of(JUDGEMENT, stub("isShared", "probe")));
+  }
+
+  @Test
+  void anEvictionOfAJobThatForbidsRestarts() throws Exception {
+    planted.mustBeFound(
+        Walk.GRAY,
+        "a job that forbids restarts",
+        Map.of(
+            RULES + "agents.ExclusionRules",
+            stub("whyNotToRestart", "evict"),
+            LEADER + "sickness.HealthDuties",
+            stub("whyNotToRestart", "plan")));
+  }
+
+  @Test
+  void tasksThatStayOnAnExcludedAgent() throws Exception {
+    planted.mustBeFound(
+        Walk.GRAY, "has not gone around", Map.of(LEADER + "sickness.HealthDuties", stub("evict", "plan")));
+  }
+
+  @Test
+  void anEvictionThatUsesUpARestart() throws Exception {
+    planted.mustBeFound(
+        Walk.GRAY, "uses up a restart", Map.of(RULES + "jobs.JobRules", stub("hasLevel", "excusedIf")));
+  }
+
+  @Test
+  void anExclusionThatNeverEnds() throws Exception {
+    planted.mustBeFound(
+        Walk.GRAY,
+        "stay excluded",
+        Map.of(LEADER + "sickness.Examiner", stub("hasPassed", "healthyMillis")));
+  }
+
+  @Test
+  void anExclusionThatEndsWithoutAProofOfHealth() throws Exception {
+    planted.mustBeFound(
+        Walk.GRAY,
+        "readmitted while it is sick",
+        Map.of(
+            LEADER + "sickness.Examiner",
+            MemberSubstitution.relaxed()
+                .method(named("hasPassed"))
+                .replaceWithConstant(true)
+                .on(named("healthyMillis"))));
+  }
+}

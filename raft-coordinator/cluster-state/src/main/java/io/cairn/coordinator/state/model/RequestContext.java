@@ -1,0 +1,61 @@
+package io.cairn.coordinator.state.model;
+
+import io.cairn.coordinator.state.member.CounterFloors;
+import io.cairn.coordinator.state.setting.JobSettings;
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointTally;
+import io.cairn.coordinator.protocol.SavepointInfo;
+import io.cairn.coordinator.protocol.value.Hash64;
+import io.cairn.coordinator.protocol.value.Hashed;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the cluster knew when it requested a checkpoint, and writes into the checkpoint's metadata.
+ * The protocol carries it along.
+ *
+ * @param floors the newest ids that the cluster had allocated
+ * @param settings the job's settings; null if they were those of the job's specification
+ */
+public record RequestContext(CounterFloors floors, @Nullable JobSettings settings)
+    implements CheckpointState.Context {
+  /** Returns the context of a checkpoint of this cluster. */
+  public static RequestContext of(CheckpointState checkpoint) {
+    return (RequestContext) checkpoint.context();
+  }
+
+  /** Fields that later releases have added count only if they are set, as {@link Hashed} says. */
+  @Override
+  public long hash(CheckpointState of, boolean withTexts) {
+    Hash64 hash = Hash64.of("checkpoint").add(of.id().value()).add(of.kind().code());
+    hash.add(of.attempt().value()).add(of.base().value());
+    hash.add(of.requestedElapsedMillis()).add(of.requestedWallMillis()).add(of.taskCount());
+    hash.add(floors.job()).add(floors.incarnation());
+    hash.add(of.status().code()).add(of.endedElapsedMillis());
+    AbortCause cause = of.cause();
+    hash.add(cause == null ? 0 : cause.reason().code()).addText(of.detail(), withTexts);
+    hash.add(of.tasks().sum()).add(of.tasks().size()).add(of.segments().sum());
+    CheckpointTally tally = of.tally();
+    hash.add(tally.reported()).add(tally.local()).add(tally.acks());
+    hash.add(tally.stats().uploadedBytes()).add(tally.stateBytes());
+    // The task of any other abort is only displayed.
+    if (cause != null && cause.reason() == AbortReason.TIMEOUT && cause.hasTask()) {
+      hash.add("task").add(cause.task());
+    }
+    if (cause != null && !cause.who().isEmpty()) {
+      hash.add("who").add(cause.who());
+    }
+    SavepointInfo savepoint = of.savepoint();
+    if (savepoint != null) {
+      hash.add("savepoint").add(savepoint.name()).add(savepoint.who()).add(savepoint.deletedBy());
+    }
+    if (!of.salvage().isEmpty()) {
+      hash.add("salvage").addText(of.salvage(), withTexts);
+    }
+    if (settings != null) {
+      hash.add(settings.hash());
+    }
+    return hash.add(of.metadata().length()).add(of.metadata().crc32c()).end();
+  }
+}

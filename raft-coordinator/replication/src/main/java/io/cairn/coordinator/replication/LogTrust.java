@@ -1,0 +1,91 @@
+package io.cairn.coordinator.replication;
+
+import io.cairn.coordinator.state.event.CheckpointEvent;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.event.VersionEvent;
+import io.cairn.coordinator.state.model.Outcome;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/**
+ * Whether this process knows that its log is no old copy. A process that has just started does not,
+ * because a restored directory looks healthy. As the leader, it must then compare its log with the
+ * blob store before it acts on any job.
+ *
+ * <p>A follower inherits the trust of a leader that it sees acting, so that a failover need not
+ * wait for the store. The entries of a restored log prove nothing, because the restart begins a new
+ * term. This class is thread-safe.
+ */
+public final class LogTrust {
+
+  private enum Level {
+    UNKNOWN,
+    TRUSTED,
+    DOUBTED
+  }
+
+  private final AtomicReference<Level> level;
+
+  private LogTrust(Level first) {
+    this.level = new AtomicReference<>(first);
+  }
+
+  /** Returns the trust in a log that cannot have been restored. */
+  static LogTrust granted() {
+    return new LogTrust(Level.TRUSTED);
+  }
+
+  /** Returns the trust of a process that has just started, and lets it watch the replica. */
+  public static LogTrust watching(ReplicatedState replica) {
+    LogTrust trust = new LogTrust(Level.UNKNOWN);
+    AppliedListener listener =
+        applied -> {
+          if (trust.level.get() == Level.UNKNOWN
+              && applied.term().value() == replica.leadership().currentTerm()
+              && (!applied.before().isBootstrapped()
+                  || applied.batch().events().stream().anyMatch(LogTrust::showsTrust))) {
+            trust.level.compareAndSet(Level.UNKNOWN, Level.TRUSTED);
+          }
+        };
+    replica.subscribe(listener);
+    return trust;
+  }
+
+  private static boolean showsTrust(Event event) {
+    return event instanceof CheckpointEvent.MetadataDurable || allocatesId(event);
+  }
+
+  private static boolean allocatesId(Event event) {
+    return event instanceof CheckpointEvent.CheckpointRequest
+        || event instanceof JobEvent.StartAttempt
+        || event instanceof JobEvent.SubmitJob
+        || event instanceof JobEvent.RestoreJob
+        || event instanceof VersionEvent.ReturnToCut;
+  }
+
+  public boolean isGranted() {
+    return level.get() == Level.TRUSTED;
+  }
+
+  /** Records that the blob store has no checkpoint that the log lacks. */
+  public void grant() {
+    level.set(Level.TRUSTED);
+  }
+
+  /** Makes the leader compare its log with the blob store again. */
+  public void doubt() {
+    level.set(Level.DOUBTED);
+  }
+
+  /** Proposes events, unless they might allocate an id that lost entries have used. */
+  public CompletableFuture<List<Outcome>> guard(
+      List<Event> events, Supplier<CompletableFuture<List<Outcome>>> propose) {
+    return isGranted() || events.stream().noneMatch(LogTrust::allocatesId)
+        ? propose.get()
+        : CompletableFuture.failedFuture(
+            new NotLeaderException("the leader has not compared its log with the blob store yet"));
+  }
+}

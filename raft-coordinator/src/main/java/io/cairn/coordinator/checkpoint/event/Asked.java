@@ -1,7 +1,0 @@
-package io.cairn.coordinator.checkpoint.event;
-
-/** An event that a user requests. The request may be repeated until it is answered. */
-public interface Asked {
-  /** Returns the request's id, which is the same for every repetition. */
-  String requestId();
-}

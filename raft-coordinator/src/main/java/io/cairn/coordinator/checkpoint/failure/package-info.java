@@ -1,8 +1,0 @@
-/**
- * What the replicated state remembers of a job's failures and restarts, as immutable values. Begin
- * with {@link io.cairn.coordinator.checkpoint.failure.FailureHistory}.
- */
-@NullMarked
-package io.cairn.coordinator.checkpoint.failure;
-
-import org.jspecify.annotations.NullMarked;

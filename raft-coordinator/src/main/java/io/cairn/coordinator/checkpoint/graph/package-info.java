@@ -1,8 +1,0 @@
-/**
- * The graph of a job: its operators, edges, operator chains and failover regions. Begin with {@link
- * io.cairn.coordinator.checkpoint.graph.JobGraph}.
- */
-@NullMarked
-package io.cairn.coordinator.checkpoint.graph;
-
-import org.jspecify.annotations.NullMarked;

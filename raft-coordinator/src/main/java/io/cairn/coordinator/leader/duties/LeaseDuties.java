@@ -1,0 +1,83 @@
+package io.cairn.coordinator.leader.duties;
+
+import io.cairn.coordinator.leader.plan.Action;
+import io.cairn.coordinator.leader.plan.ActionKey;
+import io.cairn.coordinator.leader.plan.LeaderView;
+import io.cairn.coordinator.leader.plan.Plan;
+import io.cairn.coordinator.state.event.AgentEvent;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.model.AgentStatus;
+import io.cairn.coordinator.state.setting.SalvageWait;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Declares agents lost when their leases have expired, which means that they have been silent for
+ * too long. An agent whose process is known to be dead is declared lost at once.
+ *
+ * <p>If fewer than half of the agents are in contact, the leader suspects its own network. It then
+ * transfers the leadership before it declares any agent lost. A new leader that has not heard from
+ * any agent also waits before it declares agents lost, for at most {@code
+ * LeaderSettings.longestLeaseMillis}.
+ */
+public final class LeaseDuties {
+  /**
+   * If the cluster has this many agents or fewer, the leader never suspects its own network when
+   * agents fall silent.
+   */
+  private static final int FEW_AGENTS = 2;
+
+  private LeaseDuties() {}
+
+  public static void plan(Plan.Builder plan) {
+    LeaderView view = plan.view();
+    List<AgentState> silent = new ArrayList<>();
+    List<AgentState> dead = new ArrayList<>();
+    int registered = 0;
+    for (AgentState agent : view.state().agents().values()) {
+      if (agent.status() == AgentStatus.REGISTERED) {
+        registered++;
+        if (view.isHeard(agent)) {
+          plan.wakeIn(view.leaseMillis() - view.seen(agent).silentMillis());
+          if (view.dead().contains(agent.id())) {
+            dead.add(agent);
+          }
+        } else {
+          silent.add(agent);
+        }
+      }
+    }
+    // A firewall on this machine could make all agents look dead, so the leases must then decide.
+    if (!isMinority(registered - silent.size() - dead.size(), registered)) {
+      dead.forEach(agent -> declareLost(plan, agent, view.leaseMillis()));
+    }
+    if (isMinority(registered - silent.size(), registered) && view.mayHandOver()) {
+      plan.offer(new Action.HandOver(ActionKey.of(ActionKey.Kind.HAND_OVER)));
+      return;
+    }
+    if (!silent.isEmpty() && view.graceMillis() > 0) {
+      plan.wakeIn(view.graceMillis());
+      return;
+    }
+    silent.forEach(agent -> declareLost(plan, agent, 0));
+  }
+
+  private static boolean isMinority(int inContact, int registered) {
+    return registered > FEW_AGENTS && 2 * inContact < registered;
+  }
+
+  /**
+   * Proposes the loss of an agent.
+   *
+   * @param earlyMillis how much sooner than by its lease the agent is declared lost. A job that can
+   *     salvage a checkpoint waits that much longer, so that the agent has as long to come back
+   */
+  private static void declareLost(Plan.Builder plan, AgentState agent, long earlyMillis) {
+    SalvageWait wait =
+        new SalvageWait(SalvageWait.MAX_MILLIS + earlyMillis, SalvageWait.MIN_MILLIS + earlyMillis);
+    plan.offer(
+        new Action.Propose(
+            ActionKey.of(ActionKey.Kind.DECLARE_LOST, agent.id()),
+            new AgentEvent.AgentLost(agent.id(), agent.incarnation(), wait, false)));
+  }
+}

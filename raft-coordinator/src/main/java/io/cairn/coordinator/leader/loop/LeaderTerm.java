@@ -1,0 +1,228 @@
+package io.cairn.coordinator.leader.loop;
+
+import io.cairn.coordinator.leader.placement.Preparer;
+import io.cairn.coordinator.leader.plan.Action;
+import io.cairn.coordinator.leader.plan.ActionKey;
+import io.cairn.coordinator.leader.plan.LeaderMemory;
+import io.cairn.coordinator.leader.plan.LeaderView;
+import io.cairn.coordinator.leader.plan.Plan;
+import io.cairn.coordinator.leader.sickness.Examiner;
+import io.cairn.coordinator.leader.store.RefusedDeletions;
+import io.cairn.coordinator.leader.store.StoreWork;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.coordinator.replication.Term;
+import io.cairn.coordinator.state.event.CheckpointEvent;
+import io.cairn.coordinator.state.event.HealthEvent;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.Outcome;
+import io.cairn.process.Futures;
+import io.cairn.process.logging.LogFields;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the leader's actions during one Raft term, and holds the {@link LeaderMemory} of that term.
+ * An action is one piece of work, such as proposing an event or deleting files. Only the leader's
+ * thread may use this class. Results from other threads are posted to that thread, and are ignored
+ * once the term is over.
+ */
+public final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>> {
+  private static final Logger log = LoggerFactory.getLogger(LeaderTerm.class);
+  private static final long HOUSEKEEPING_MILLIS = 10_000;
+
+  private final Term term;
+  private final SharedEntries entries;
+  private final StoreWork work;
+  private final LeaderViewBuilder views;
+  private final Examiner examiner;
+  private final Preparer preparer;
+  private final RefusedDeletions deletions;
+  private final LeadershipTransfers transfers;
+  private final Mailbox mailbox;
+  private final OldLogCheck oldLog;
+  private LeaderMemory memory = LeaderMemory.EMPTY;
+  private long leaseMillis;
+  private ClusterState planned = ClusterState.empty();
+  private long lastHousekeepingMillis;
+  private volatile boolean stopped;
+
+  /** The sources of what the leader knows besides the replicated state. */
+  public record Sources(
+      LeaderViewBuilder views, Examiner examiner, Preparer preparer, RefusedDeletions deletions) {}
+
+  public LeaderTerm(
+      Term term,
+      ReplicatedState replicated,
+      StoreWork work,
+      Sources sources,
+      LeadershipTransfers transfers,
+      Mailbox mailbox) {
+    this.term = term;
+    this.entries = new SharedEntries(replicated, term);
+    this.work = work;
+    this.views = sources.views();
+    this.examiner = sources.examiner();
+    this.preparer = sources.preparer();
+    this.deletions = sources.deletions();
+    this.transfers = transfers;
+    this.mailbox = mailbox;
+    this.oldLog = new OldLogCheck(term, replicated, work, mailbox);
+  }
+
+  Term term() {
+    return term;
+  }
+
+  /** Ends this term. */
+  void stop() {
+    stopped = true;
+  }
+
+  /** Returns the length of the agents' lease at the last step. */
+  long leaseMillis() {
+    return leaseMillis;
+  }
+
+  /**
+   * Begins all actions that are due. Returns the maximum number of milliseconds that the caller may
+   * wait before the next step.
+   */
+  public long step(LeaderLoop.Latest latest) {
+    keepHouse(latest.state());
+    LeaderView seen = views.look(latest, transfers.mayTry());
+    leaseMillis = seen.leaseMillis();
+    LeaderView judged = seen.with(examiner.update(seen));
+    LeaderView view = judged.with(preparer.update(judged));
+    Plan plan = Reconciler.plan(view, memory);
+    planned = view.state();
+    for (Action action : plan.actions()) {
+      if (!oldLog.holdsBack(planned, action)) {
+        begin(action);
+      }
+    }
+    entries.proposeOverdue(view.nowMillis());
+    long wakeInMillis = Math.min(plan.wakeInMillis(), oldLog.step(view.nowMillis()));
+    return Math.min(wakeInMillis, views.longestWaitMillis());
+  }
+
+  private void begin(Action action) {
+    memory = memory.begun(action.key());
+    var unused =
+        action
+            .match(this)
+            .whenComplete((outcomes, error) -> mailbox.post(() -> ended(action, outcomes, error)));
+  }
+
+  private void ended(Action action, @Nullable List<Outcome> outcomes, @Nullable Throwable thrown) {
+    if (stopped) {
+      return;
+    }
+    ActionKey key = action.key();
+    String trouble = thrown == null ? refusal(outcomes) : Futures.unwrap(thrown).toString();
+    if (!trouble.isEmpty()) {
+      key.about(log.atWarn().addKeyValue(LogFields.TERM, term.value()))
+          .log("{} of {} failed and will be retried: {}", key.kind(), key.subject(), trouble);
+      memory = memory.failed(key, views.nowMillis(), trouble);
+      return;
+    }
+    memory = memory.succeeded(key);
+    if (action instanceof Action.Publish publish) {
+      memory = memory.publishedToo(publish.job(), publish.checkpoint());
+    }
+  }
+
+  private static String refusal(@Nullable List<Outcome> outcomes) {
+    return outcomes == null || outcomes.isEmpty() ? "" : outcomes.get(0).reason();
+  }
+
+  private void keepHouse(ClusterState state) {
+    long now = views.nowMillis();
+    if (now - lastHousekeepingMillis >= HOUSEKEEPING_MILLIS) {
+      lastHousekeepingMillis = now;
+      memory =
+          memory
+              .withoutOldFailures(now)
+              .keepPublished(
+                  (jobId, id) -> {
+                    JobState job = state.job(jobId);
+                    var checkpoint = job == null ? null : job.checkpoint(id);
+                    return checkpoint != null && checkpoint.status() == CheckpointStatus.COMPLETED;
+                  });
+    }
+  }
+
+  private boolean leads() {
+    return !stopped;
+  }
+
+  @Override
+  public CompletableFuture<List<Outcome>> propose(Action.Propose action) {
+    if (action.event() instanceof HealthEvent.AgentExcluded sick) {
+      log.warn("excluding agent {}: {}", sick.agent(), sick.evidence());
+    } else if (action.event() instanceof HealthEvent.ExclusionServed served) {
+      log.info("readmitting agent {}", served.agent());
+    }
+    return entries.propose(action.event());
+  }
+
+  @Override
+  public CompletableFuture<List<Outcome>> tick(Action.Tick action) {
+    return entries.tick();
+  }
+
+  @Override
+  public CompletableFuture<List<Outcome>> writePending(Action.WritePending action) {
+    ClusterState state = planned;
+    return oldLog
+        .before(state.existing(action.job()), List.of(action.checkpoint()))
+        .thenCompose(
+            current -> work.writePending(state, action.job(), action.checkpoint(), this::leads))
+        .thenCompose(
+            stamp ->
+                entries.propose(
+                    new CheckpointEvent.MetadataDurable(
+                        action.job(), action.checkpoint(), stamp.length(), stamp.crc32c())));
+  }
+
+  @Override
+  public CompletableFuture<List<Outcome>> publish(Action.Publish action) {
+    return work.publish(planned, action.job(), action.checkpoint(), this::leads)
+        .thenApply(done -> List.of());
+  }
+
+  @Override
+  public CompletableFuture<List<Outcome>> delete(Action.Delete action) {
+    ClusterState state = planned;
+    return oldLog
+        .before(state.existing(action.job()), action.checkpoints())
+        .thenCompose(current -> work.delete(state, action))
+        .whenComplete(
+            (done, error) ->
+                deletions.ended(action.job(), error == null ? null : Futures.unwrap(error)))
+        .thenCompose(
+            done ->
+                entries.proposeLater(
+                    new CheckpointEvent.FilesDeleted(
+                        action.job(), action.segments(), action.checkpoints())));
+  }
+
+  @Override
+  public CompletableFuture<List<Outcome>> handOver(Action.HandOver action) {
+    log.atWarn()
+        .addKeyValue(LogFields.TERM, term.value())
+        .log(
+            "term {}: fewer than half of the agents are in contact; transferring the leadership",
+            term);
+    if (transfers.handOver()) {
+      views.handsOver();
+      return CompletableFuture.completedFuture(List.of());
+    }
+    return CompletableFuture.failedFuture(
+        new IllegalStateException("no other coordinator can take over"));
+  }
+}

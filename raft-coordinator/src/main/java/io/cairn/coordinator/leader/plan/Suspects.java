@@ -1,0 +1,187 @@
+package io.cairn.coordinator.leader.plan;
+
+import io.cairn.coordinator.leader.agents.AgentKills;
+import io.cairn.coordinator.state.model.AgentKill;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.rules.slots.Slots;
+import io.cairn.coordinator.state.value.AgentId;
+import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.state.value.RuleLevel;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Finds the job that keeps killing its agents. The jobs of an agent share its process, so no
+ * measurement can tell whose memory it is. The jobs are told apart by placement instead. Each job
+ * that ran on a {@linkplain AgentKills killed agent} is a suspect, and restarts apart from the
+ * other suspects. A job is guilty when its last {@link #KILLS} kills have no other job in common.
+ * The kills of one attempt count as one.
+ *
+ * <p>After one kill, no job waits for an agent of its own, because a single kill may be an
+ * accident. This class has no side effects.
+ */
+public final class Suspects {
+  public static final int KILLS = 3;
+
+  /**
+   * How long after a repeated kill a suspect may wait for agents of its own. A supervisor restarts
+   * an agent within this time. If slots are too scarce, one suspect runs alone for this long.
+   */
+  static final long WAIT_MILLIS = 60_000;
+
+  /** A slower leak needs a longer turn to show itself, but no suspect waits longer than this. */
+  static final long LONGEST_WAIT_MILLIS = 300_000;
+
+  private final LeaderView view;
+
+  /** The kills of each suspect, oldest first. */
+  private final SortedMap<JobId, List<AgentKills.Recent>> kills;
+
+  /** The exits that each job's cancelled tasks have caused. They leave no doubt about the job. */
+  private final SortedMap<JobId, List<AgentKills.Recent>> exits;
+
+  Suspects(LeaderView view) {
+    this.view = view;
+    List<AgentKills.Recent> all =
+        view.state().hasLevel(RuleLevel.AGENT_KILLS)
+            ? view.troubles().killsIn(view.state())
+            : List.of();
+    kills = bySuspect(all, cause -> cause != AgentKill.Cause.TASK);
+    exits = bySuspect(all, cause -> cause == AgentKill.Cause.TASK);
+  }
+
+  private static SortedMap<JobId, List<AgentKills.Recent>> bySuspect(
+      List<AgentKills.Recent> all, Predicate<AgentKill.Cause> wanted) {
+    SortedMap<JobId, List<AgentKills.Recent>> series = new TreeMap<>();
+    Set<AgentKill.Suspect> counted = new HashSet<>();
+    for (AgentKills.Recent recent : all) {
+      for (AgentKill.Suspect suspect : recent.kill().suspects()) {
+        if (wanted.test(recent.kill().cause())
+            && (suspect.attempt() == 0 || counted.add(suspect))) {
+          series.computeIfAbsent(suspect.job(), id -> new ArrayList<>()).add(recent);
+        }
+      }
+    }
+    return series;
+  }
+
+  /** Returns the ids of the suspects that are placed apart. */
+  public Set<JobId> all() {
+    return kills.keySet();
+  }
+
+  /** Returns the evidence if the job is guilty. */
+  public Optional<String> verdict(JobState job) {
+    List<AgentKills.Recent> caused = exits.getOrDefault(job.id(), List.of());
+    if (caused.size() >= KILLS) {
+      return Optional.of(evidence(caused, " of this job"));
+    }
+    List<AgentKills.Recent> own = kills.getOrDefault(job.id(), List.of());
+    return own.size() < KILLS || tiedWith(own).size() > 1
+        ? Optional.empty()
+        : Optional.of(evidence(own, ", and only this job ran on all of them"));
+  }
+
+  private static String evidence(List<AgentKills.Recent> series, String blame) {
+    AgentKill newest = series.get(series.size() - 1).kill();
+    return "%d agents %s%s; the last was %s: %s"
+        .formatted(KILLS, newest.cause().what(), blame, newest.process().agent(), newest.why());
+  }
+
+  /** Returns for how much longer the job may wait for agents of its own. */
+  private long patienceMillis(JobState job) {
+    List<AgentKills.Recent> own = kills.getOrDefault(job.id(), List.of());
+    if (own.size() < 2) {
+      return 0;
+    }
+    long shortestGap = Long.MAX_VALUE;
+    for (int i = 1; i < own.size(); i++) {
+      shortestGap = Math.min(shortestGap, own.get(i - 1).agoMillis() - own.get(i).agoMillis());
+    }
+    long turn =
+        shortestGap >= LONGEST_WAIT_MILLIS
+            ? WAIT_MILLIS
+            : Math.max(WAIT_MILLIS, Math.min(LONGEST_WAIT_MILLIS, shortestGap * 3 / 2));
+    return Math.max(0, turn - own.get(own.size() - 1).agoMillis());
+  }
+
+  /**
+   * Places a suspect on its share of the agents, or on as few more as it needs. It prefers agents
+   * without other suspects, and then those with few tasks. The result is empty if the job does not
+   * fit, or if it should wait.
+   *
+   * @param placement places the job on the given agents, if it fits there
+   */
+  public Optional<List<Placement>> place(
+      JobState job, Function<List<AgentState>, Optional<List<Placement>>> placement) {
+    Map<AgentId, Integer> rivals = rivalsOf(job, all());
+    Map<AgentId, Integer> taken = view.takenExcept(job.id());
+    List<AgentState> agents = new ArrayList<>(view.available(job));
+    long inPool =
+        kills.keySet().stream()
+            .filter(id -> view.state().existing(id).pool().equals(job.pool()))
+            .count();
+    int share = (int) Math.max(1, agents.size() / Math.max(1, inPool));
+    if (patienceMillis(job) > 0) {
+      List<AgentKills.Recent> own = kills.getOrDefault(job.id(), List.of());
+      List<JobId> tied = tiedWith(own);
+      // After each kill another one starts first, so that each gets to run without the others.
+      JobState first = view.state().existing(tied.get(own.size() % tied.size()));
+      boolean isFirst = first.id().equals(job.id());
+      if (!isFirst
+          && (first.status() == JobStatus.RESTARTING || first.status() == JobStatus.SALVAGING)) {
+        return Optional.empty();
+      }
+      Map<AgentId, Integer> avoided = isFirst && tied.size() > 1 ? rivalsOf(job, tied) : rivals;
+      agents.removeIf(agent -> avoided.containsKey(agent.id()));
+    }
+    agents.sort(
+        Comparator.comparing((AgentState agent) -> agent.bars(job.id()))
+            .thenComparing(agent -> rivals.getOrDefault(agent.id(), 0))
+            .thenComparing(agent -> taken.getOrDefault(agent.id(), 0)));
+    for (int count = Math.min(share, agents.size()); count > 0; count += 1 + count / 8) {
+      Optional<List<Placement>> found =
+          placement.apply(agents.subList(0, Math.min(count, agents.size())));
+      if (found.isPresent() || count >= agents.size()) {
+        return found;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns how many of these suspects, except the job itself, each agent has. */
+  private Map<AgentId, Integer> rivalsOf(JobState job, Collection<JobId> suspects) {
+    Map<AgentId, Integer> rivals = new HashMap<>();
+    for (JobId id : suspects) {
+      if (!id.equals(job.id())) {
+        Slots.of(view.state().existing(id)).stream()
+            .map(Placement::agent)
+            .distinct()
+            .forEach(agent -> rivals.merge(agent, 1, Integer::sum));
+      }
+    }
+    return rivals;
+  }
+
+  /** Returns the jobs that the last few of these kills have in common. */
+  private List<JobId> tiedWith(List<AgentKills.Recent> own) {
+    List<AgentKills.Recent> last = own.subList(Math.max(0, own.size() - KILLS), own.size());
+    return all().stream()
+        .filter(id -> last.stream().allMatch(recent -> recent.kill().countsAgainst(id)))
+        .toList();
+  }
+}

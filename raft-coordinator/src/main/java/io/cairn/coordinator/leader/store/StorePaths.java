@@ -1,0 +1,50 @@
+package io.cairn.coordinator.leader.store;
+
+import io.cairn.coordinator.state.model.SavepointName;
+import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.SavepointInfo;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+
+/**
+ * The paths of files in the blob store, relative to its root. Agents use the same layout when they
+ * write segments, which are the files with the tasks' snapshot data.
+ */
+public final class StorePaths {
+  private StorePaths() {}
+
+  /**
+   * Returns a job's root directory. The segment paths in the job's checkpoints are relative to it.
+   */
+  public static String job(JobId job) {
+    return "jobs/" + job.value();
+  }
+
+  /**
+   * Returns the directory of a checkpoint's metadata. A savepoint has all its files in this
+   * directory.
+   */
+  public static String checkpoint(JobId job, CheckpointState checkpoint) {
+    SavepointInfo info = checkpoint.savepoint();
+    return job(job)
+        + "/"
+        + (info == null
+            ? "checkpoints/" + checkpoint.id().value()
+            : SavepointName.directory(info.name(), checkpoint.id()));
+  }
+
+  /** Returns the path of a segment of the job. */
+  public static String segment(JobId job, SegmentPath segment) {
+    return job(job) + "/" + segment.value();
+  }
+
+  /** Returns the path under which the metadata is written before the checkpoint is completed. */
+  public static String pending(String checkpointDirectory) {
+    return metadata(checkpointDirectory) + ".pending";
+  }
+
+  /** Returns the final path of the metadata, which a restore reads. */
+  public static String metadata(String checkpointDirectory) {
+    return checkpointDirectory + "/_metadata";
+  }
+}

@@ -1,0 +1,139 @@
+package io.cairn.coordinator.leader.store;
+
+import io.cairn.coordinator.codec.MetadataCodec;
+import io.cairn.coordinator.leader.plan.Action;
+import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.value.JobId;
+import io.cairn.process.Futures;
+import io.cairn.process.failpoint.Failpoint;
+import io.cairn.storage.blob.BlobStore;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Does the leader's work on the blob store. It writes a checkpoint's metadata under a temporary
+ * name (the pending metadata), renames that file when the checkpoint completes, and deletes files.
+ * It uses dedicated threads, because the store may hang for minutes.
+ *
+ * <p>Any thread may call this class, and the futures complete on the pools' threads. The queues are
+ * bounded, because the leader never starts a piece of work again while it is still running.
+ */
+public final class StoreWork implements AutoCloseable {
+  private final BlobStore store;
+  private final MetadataFiles files;
+  private final BlobOwnership ownership;
+  private final StoreThreads threads;
+
+  public StoreWork(BlobStore store, StoreThreads threads, LongSupplier nanoClock) {
+    this.store = store;
+    this.threads = threads;
+    this.files = new MetadataFiles(store);
+    this.ownership = BlobOwnership.remembering(store, nanoClock);
+  }
+
+  /**
+   * Writes the pending metadata durably, and returns its length and checksum. {@code leads} tells
+   * whether this coordinator is still the leader of the term in which the write was planned.
+   */
+  public CompletableFuture<MetadataStamp> writePending(
+      ClusterState state, JobId job, CheckpointId checkpoint, BooleanSupplier leads) {
+    return Futures.call(
+        threads.deciding(),
+        () -> {
+          Failpoint.BEFORE_PENDING.reached();
+          ownership.check(state);
+          byte[] bytes = MetadataCodec.encode(state, job, checkpoint);
+          requireLeads(leads);
+          files.writePending(directory(state, job, checkpoint), bytes);
+          Failpoint.BETWEEN_PENDING_AND_COMMIT.reached();
+          return MetadataCodec.stampOf(bytes);
+        });
+  }
+
+  /** Tests whether the store takes a write. */
+  public CompletableFuture<Boolean> testWrite() {
+    return Futures.call(
+        threads.deleting(),
+        () -> {
+          TrialWrite.to(store);
+          return true;
+        });
+  }
+
+  /** A question about the checkpoints that the log lacks. */
+  public interface Search<T> {
+    T in(NewerCheckpoints newer) throws IOException;
+  }
+
+  /** Compares the store with the current state. */
+  public <T> CompletableFuture<T> search(Supplier<ClusterState> state, Search<T> search) {
+    return Futures.call(threads.deciding(), () -> search.in(new NewerCheckpoints(store, state)));
+  }
+
+  /** Renames the pending metadata of a COMPLETED checkpoint. */
+  public CompletableFuture<Boolean> publish(
+      ClusterState state, JobId job, CheckpointId checkpoint, BooleanSupplier leads) {
+    return Futures.call(
+        threads.publishing(),
+        () -> {
+          Failpoint.AFTER_COMPLETED_BEFORE_RENAME.reached();
+          ownership.check(state);
+          requireLeads(leads);
+          files.publish(
+              directory(state, job, checkpoint),
+              state.existing(job).existing(checkpoint).metadata(),
+              () -> MetadataCodec.encode(state, job, checkpoint));
+          Failpoint.AFTER_RENAME.reached();
+          return true;
+        });
+  }
+
+  /**
+   * Deletes files that no checkpoint needs any more. The metadata files are deleted before the
+   * files with snapshot data.
+   */
+  public CompletableFuture<Boolean> delete(ClusterState state, Action.Delete what) {
+    return Futures.call(
+        threads.deleting(),
+        () -> {
+          ownership.check(state);
+          for (CheckpointId checkpoint : what.checkpoints()) {
+            files.deleteCheckpoint(directory(state, what.job(), checkpoint));
+            Failpoint.DURING_DELETION.reached();
+          }
+          List<String> paths = new ArrayList<>();
+          for (SegmentPath segment : what.segments()) {
+            paths.add(StorePaths.segment(what.job(), segment));
+          }
+          files.deleteAll(paths);
+          return true;
+        });
+  }
+
+  /**
+   * Stops the pools. Calls that hang in the store are interrupted, and this method does not wait
+   * for them to return.
+   */
+  @Override
+  public void close() {
+    threads.close();
+  }
+
+  private static String directory(ClusterState state, JobId job, CheckpointId checkpoint) {
+    return StorePaths.checkpoint(job, state.existing(job).existing(checkpoint));
+  }
+
+  private static void requireLeads(BooleanSupplier leads) throws IOException {
+    if (!leads.getAsBoolean()) {
+      throw new IOException("leadership was lost before the store was touched");
+    }
+  }
+}
