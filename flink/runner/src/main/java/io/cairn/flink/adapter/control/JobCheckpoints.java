@@ -149,8 +149,7 @@ final class JobCheckpoints {
                   flinkId, ids.offset(), origin, chains, job.coordinators().snapshots()));
     }
     boolean savepoint = job.context().isSavepoint(checkpointId);
-    boolean cut = kind == BarrierKind.SUSPEND && !savepoint;
-    var announcement = new Announcement(flinkId, beganMillis, savepoint, state.isPresent(), cut);
+    var announcement = new Announcement(flinkId, beganMillis, savepoint, state.isPresent(), kind);
     post(Message.of(Kind.CHECKPOINT, checkpointId, announcement.encode()));
     job.coordinators().releaseEvents();
     preparing = NONE;

@@ -15,7 +15,6 @@ import org.apache.flink.api.connector.source.ExternallyInducedSourceReader;
 import org.apache.flink.configuration.CheckpointingOptions;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.runtime.checkpoint.CheckpointMetaData;
-import org.apache.flink.runtime.checkpoint.CheckpointOptions;
 import org.apache.flink.runtime.checkpoint.SubTaskInitializationMetricsBuilder;
 import org.apache.flink.runtime.checkpoint.TaskStateSnapshot;
 import org.apache.flink.runtime.checkpoint.channel.ChannelStateWriter.ChannelStateWriteResult;
@@ -372,7 +371,7 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
     operatorChain.snapshotState(
         begun,
         new CheckpointMetaData(checkpoint.flinkId(), checkpoint.timestampMillis()),
-        CheckpointOptions.forCheckpointWithDefaultLocation(),
+        checkpoint.options(),
         this::isRunning,
         ChannelStateWriteResult.EMPTY,
         new MemCheckpointStreamFactory(Integer.MAX_VALUE));
