@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.flink.api.common.JobID;
 import org.apache.flink.api.common.restartstrategy.RestartStrategies;
@@ -159,16 +160,22 @@ public final class FlinkApi {
 
   /** Returns how a metric reporter sees groups, given its delimiter and its variables. */
   public static Function<AbstractMetricGroup<?>, MetricGroup> reporterView(
-      char delimiter, Set<String> excluded, Map<String, String> added) {
+      char delimiter, UnaryOperator<Map<String, String>> variables) {
     // The index selects a cache of names, which the groups do not have.
     var settings =
         new ReporterScopedSettings(
             0,
             delimiter,
             DefaultMetricFilter.fromConfiguration(new Configuration()),
-            excluded,
-            added);
-    return group -> new FrontMetricGroup<AbstractMetricGroup<?>>(settings, group);
+            Set.of(),
+            Map.of());
+    return group ->
+        new FrontMetricGroup<AbstractMetricGroup<?>>(settings, group) {
+          @Override
+          public Map<String, String> getAllVariables() {
+            return variables.apply(group.getAllVariables());
+          }
+        };
   }
 
   /** Returns whether a reporter wants a metric, given its name and its logical scope. */

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.configuration.MetricOptions;
 import org.apache.flink.metrics.CharacterFilter;
@@ -30,16 +31,9 @@ final class OpenReporter {
 
   /** Creates and opens the reporter. Its settings have their secrets resolved. */
   OpenReporter(MetricReporterFactory factory, Configuration own, String jobDelimiter) {
-    Set<String> excluded = new HashSet<>();
-    for (String name : own.get(MetricOptions.REPORTER_EXCLUDED_VARIABLES).split(";", -1)) {
-      excluded.add(ScopeFormat.asVariable(name));
-    }
-    Map<String, String> added = new HashMap<>();
-    own.get(MetricOptions.REPORTER_ADDITIONAL_VARIABLES)
-        .forEach((name, value) -> added.put(ScopeFormat.asVariable(name), value));
     String delimiter = own.getOptional(MetricOptions.REPORTER_SCOPE_DELIMITER).orElse(jobDelimiter);
     view =
-        FlinkApi.reporterView(delimiter.length() == 1 ? delimiter.charAt(0) : '.', excluded, added);
+        FlinkApi.reporterView(delimiter.length() == 1 ? delimiter.charAt(0) : '.', variables(own));
     filter = FlinkApi.reporterFilter(own);
     interval = own.get(MetricOptions.REPORTER_INTERVAL);
     if (interval.toMillis() < 1) {
@@ -54,6 +48,27 @@ final class OpenReporter {
       IOUtils.closeQuietly(reporter::close);
       throw e;
     }
+  }
+
+  /**
+   * Returns the function that gives the reporter's variables for those of a group. Flink would
+   * cache the result in the group, in a place for each reporter. Cairn's groups have only one such
+   * place, so the first caller would decide what all others see.
+   */
+  private static UnaryOperator<Map<String, String>> variables(Configuration own) {
+    Set<String> excluded = new HashSet<>();
+    for (String name : own.get(MetricOptions.REPORTER_EXCLUDED_VARIABLES).split(";", -1)) {
+      excluded.add(ScopeFormat.asVariable(name));
+    }
+    Map<String, String> added = new HashMap<>();
+    own.get(MetricOptions.REPORTER_ADDITIONAL_VARIABLES)
+        .forEach((name, value) -> added.put(ScopeFormat.asVariable(name), value));
+    return all -> {
+      Map<String, String> shown = new HashMap<>(all);
+      shown.keySet().removeAll(excluded);
+      shown.putAll(added);
+      return shown;
+    };
   }
 
   Duration interval() {
