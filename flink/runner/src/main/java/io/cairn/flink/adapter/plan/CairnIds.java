@@ -2,6 +2,7 @@ package io.cairn.flink.adapter.plan;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * Derives the names that Cairn shows and stores from Flink's names.
@@ -11,6 +12,9 @@ import java.util.Locale;
  * get the same one. The id is made from one operator of the chain: the first one with a uid, or
  * else the head. The id begins with the words of that operator's uid, or of its name if it has no
  * uid. The id ends with the first digits of the operator's {@code OperatorID}.
+ *
+ * <p>Ids are public. SQL can name an operator after its whole plan, whose literals may be a salt or
+ * a customer's number, so the words end where the details of a plan begin.
  */
 public final class CairnIds {
   /** Cairn's limit for the id of an operator and for the name of a job. */
@@ -28,10 +32,18 @@ public final class CairnIds {
    */
   private static final int HASH_DIGITS = 8;
 
+  /** Matches the details in a name of SQL, such as {@code (select=[id])} after {@code Calc}. */
+  private static final Pattern DETAILS = Pattern.compile("\\(\\w+=\\[.*", Pattern.DOTALL);
+
   private CairnIds() {}
 
-  /** Returns the id of the chain with these operators, of which the first is the head. */
-  static String vertexId(List<ChainedOperator> operators) {
+  /**
+   * Returns the id of the chain with these operators, of which the first is the head.
+   *
+   * @param former the chains whose state the job takes over. Up to release 0.6.0, their ids
+   *     included the details of a plan. Such an id is kept, so that its state need not move.
+   */
+  static String vertexId(List<ChainedOperator> operators, FormerChains former) {
     ChainedOperator anchor =
         operators.stream()
             .filter(operator -> operator.uid().isPresent())
@@ -39,6 +51,16 @@ public final class CairnIds {
             .orElse(operators.get(0));
     // SQL numbers its operators, as in Calc[7], with a counter that depends on earlier statements.
     String name = anchor.uid().orElse(anchor.name().replaceAll("\\[\\d+]", ""));
+    String whole = id(name, anchor);
+    return anchor.uid().isPresent() || former.has(whole) ? whole : id(publicName(name), anchor);
+  }
+
+  /** Returns an operator's name without the details of a plan, so that a viewer may see it. */
+  public static String publicName(String flinkName) {
+    return DETAILS.matcher(flinkName).replaceFirst("");
+  }
+
+  private static String id(String name, ChainedOperator anchor) {
     return words(name, MAX_WORDS_LENGTH, "operator")
         + "-"
         + anchor.id().toHexString().substring(0, HASH_DIGITS);

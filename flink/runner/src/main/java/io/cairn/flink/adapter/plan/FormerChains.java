@@ -17,6 +17,10 @@ public record FormerChains(Map<String, Integer> maxParallelisms) {
   /** The chains of a job that takes over no state. */
   public static final FormerChains NONE = new FormerChains(Map.of());
 
+  boolean has(String chainId) {
+    return maxParallelisms.containsKey(chainId);
+  }
+
   int keyGroups() {
     return maxParallelisms.getOrDefault(Plan.CONTROL_ID, 0);
   }

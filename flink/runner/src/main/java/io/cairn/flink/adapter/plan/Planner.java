@@ -149,7 +149,7 @@ public final class Planner {
       vertices.add(
           new Vertex(
               vertices.size(),
-              CairnIds.vertexId(operators),
+              CairnIds.vertexId(operators, former),
               vertex.getName(),
               vertex.getID(),
               vertex.getInvokableClassName(),

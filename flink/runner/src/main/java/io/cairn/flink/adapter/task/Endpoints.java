@@ -1,6 +1,7 @@
 package io.cairn.flink.adapter.task;
 
 import io.cairn.api.bare.BareEndpoint;
+import io.cairn.flink.adapter.plan.CairnIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -31,7 +32,8 @@ final class Endpoints {
   @SuppressWarnings("deprecation") // Jobs still use source functions.
   void watch(StreamOperator<?> operator) {
     OperatorMetricGroup metrics = operator.getMetricGroup();
-    String name = metrics.getAllVariables().getOrDefault("<operator_name>", "");
+    String name =
+        CairnIds.publicName(metrics.getAllVariables().getOrDefault("<operator_name>", ""));
     if (operator instanceof SourceOperator || operator instanceof StreamSource) {
       all.add(new Counted(name, false, metrics.getIOMetricGroup().getNumRecordsOutCounter()));
     } else if (SINK.matcher(operator.getClass().getName()).matches()
