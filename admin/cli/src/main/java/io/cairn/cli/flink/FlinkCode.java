@@ -1,7 +1,6 @@
 package io.cairn.cli.flink;
 
 import io.cairn.cli.CliException;
-import java.io.Closeable;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -18,8 +17,12 @@ import org.jspecify.annotations.Nullable;
  * Calls the class {@code Commands} of the module {@code cairn-flink}, in a class loader with Flink
  * and the job. That loader sees only those classes of the command-line tool that an agent also
  * provides to a job.
+ *
+ * <p>The loader is never closed. Libraries such as Hadoop leave shutdown hooks and threads behind,
+ * which load classes until the process ends. If nothing is left behind, the garbage collector
+ * closes the jars.
  */
-final class FlinkCode implements Closeable {
+final class FlinkCode {
   private static final String ADAPTER = "io.cairn.flink.adapter.";
 
   private final FlinkJars jars;
@@ -35,13 +38,11 @@ final class FlinkCode implements Closeable {
     this.loader = new AllJars(urls, jars.firstUserJar());
   }
 
-  /** Works like {@link #invoke}, in a class loader that is closed afterwards. */
+  /** Works like {@link #invoke}, in a new class loader. */
   static @Nullable Object call(
       FlinkJars jars, Map<String, String> settings, String name, Object... arguments)
       throws IOException {
-    try (FlinkCode code = new FlinkCode(jars)) {
-      return code.invoke(settings, name, arguments);
-    }
+    return new FlinkCode(jars).invoke(settings, name, arguments);
   }
 
   /**
@@ -82,11 +83,6 @@ final class FlinkCode implements Closeable {
     } finally {
       thread.setContextClassLoader(before);
     }
-  }
-
-  @Override
-  public void close() throws IOException {
-    loader.close();
   }
 
   /** Offers the JDK, and those classes of the command-line tool that a job gets from an agent. */

@@ -43,8 +43,6 @@ public final class FlinkStateCode implements Closeable {
 
   @Override
   public void close() throws IOException {
-    try (jars) {
-      code.close();
-    }
+    jars.close();
   }
 }

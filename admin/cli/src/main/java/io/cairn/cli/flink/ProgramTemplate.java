@@ -121,8 +121,6 @@ public final class ProgramTemplate implements Closeable {
 
   @Override
   public void close() throws IOException {
-    try (jars) {
-      code.close();
-    }
+    jars.close();
   }
 }
