@@ -171,6 +171,9 @@ networkPolicy:
   # default these are all pods of the Kubernetes cluster.
   clients:
     - namespaceSelector: {}
+  # The ports of agents at which those clients may reach the metric reporters of Flink jobs. Give
+  # a port, a range, or "" for none. A reporter asks for no token.
+  reporterPorts: 9249-9348
 
 # PodMonitors and a PrometheusRule, which need the Prometheus Operator.
 monitoring:

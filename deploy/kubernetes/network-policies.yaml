@@ -39,6 +39,6 @@ spec:
     # The leader connects to this port to find out whether an agent has died.
     - ports: [{port: 7401}]
       from: [{podSelector: {matchLabels: {app: cairn-agent}}}, {podSelector: {matchLabels: {app: cairn-coordinator}}}]
-    - ports: [{port: 7501}]
+    - ports: [{port: 7501}, {port: 9249, endPort: 9348}]
       from:
         - namespaceSelector: {}

@@ -1,6 +1,12 @@
 {{- if .Values.networkPolicy.enabled }}
 {{- $prefix := include "cairn.prefix" . }}
 {{- $coordinators := printf "{podSelector: {matchLabels: {app: %s-coordinator}}}" .Release.Name }}
+{{- $reporters := hasKey .Values.networkPolicy "reporterPorts" | ternary .Values.networkPolicy.reporterPorts "9249-9348" | toString }}
+{{- $from := splitList "-" $reporters | first | atoi }}
+{{- $to := splitList "-" $reporters | last | atoi }}
+{{- if or (gt $from $to) (gt $to 65535) (and (le $from 7401) (ge $to 7401)) }}
+{{- fail (printf "networkPolicy.reporterPorts is %s; give a port or a rising range up to 65535, without the agents' internal port 7401" $reporters) }}
+{{- end }}
 {{- $agents := printf "{podSelector: {matchLabels: %s}}" (include "cairn.allAgents" .) -}}
 # Outgoing traffic is not limited, because the store and the servers of jobs can be anywhere.
 apiVersion: networking.k8s.io/v1
@@ -34,7 +40,7 @@ spec:
     - ports: [{port: 7401}]
       from: [{{ $agents }}, {{ $coordinators }}]
     {{- with .Values.networkPolicy.clients }}
-    - ports: [{port: 7501}]
+    - ports: [{port: 7501}{{ if $reporters }}, {port: {{ $from }}, endPort: {{ $to }}}{{ end }}]
       from: {{- toYaml . | nindent 8 }}
     {{- end }}
 {{- end }}

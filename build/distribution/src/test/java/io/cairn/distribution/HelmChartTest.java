@@ -197,6 +197,8 @@ class HelmChartTest {
         "cairn | agent: {replicas: 0} | raise agent.replicas",
         "cairn | {pools: {a: {replicas: 0}}, jobs: {revenue: {pool: a}}} | raise pools.a.replicas",
         "cairn | agent: {config: {pool: other}} | because of agent.config.pool",
+        "cairn | networkPolicy: {reporterPorts: 7000-9999} | without the agents' internal port",
+        "cairn | networkPolicy: {reporterPorts: 9300-9249} | a rising range",
         "cairn | enabled: false | condition of a dependency"
       })
   void whatCannotWorkIsRefused(String release, String values, String advice) {
@@ -351,6 +353,22 @@ class HelmChartTest {
     assertEquals(
         objects.get("NetworkPolicy cairn-agent").at("/spec/podSelector"),
         objects.get("NetworkPolicy cairn-coordinator").at("/spec/ingress/1/from/0/podSelector"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {} | [{port: 7501}, {port: 9249, endPort: 9348}]
+          {reporterPorts: 9999} | [{port: 7501}, {port: 9999, endPort: 9999}]
+          {reporterPorts: ""} | [{port: 7501}]
+          """)
+  void clientsReachThePortsOfReporters(String values, String ports) throws Exception {
+    JsonNode policy = render("networkPolicy: " + values).get("NetworkPolicy cairn-agent");
+    assertEquals(
+        yaml("{ports: %s, from: [{namespaceSelector: {}}]}".formatted(ports)),
+        policy.at("/spec/ingress/1"));
   }
 
   @Test
