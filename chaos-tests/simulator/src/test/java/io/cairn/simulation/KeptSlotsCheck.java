@@ -80,6 +80,22 @@ final class KeptSlotsCheck {
     return slots;
   }
 
+  /** Returns the most slots of a pool to which a job may have a claim. */
+  static int mostClaimed(ClusterState state, JobState job, String pool) {
+    if (job.status().isEnded() || job.attempt() == null || !job.pool().equals(pool)) {
+      return inUse(state, job, pool);
+    }
+    JobGraph graph = job.spec().graph();
+    Upgrade upgrade = job.versions().starting();
+    JobGraph before =
+        upgrade != null
+            ? upgrade.before().graph()
+            : job.scale().unproven()
+                ? graph.withParallelism(job.scale().before(graph.parallelism()))
+                : graph;
+    return Math.max(Math.max(slotsOf(graph), slotsOf(before)), targetOf(job));
+  }
+
   void observe(Event event, Outcome outcome, ClusterState before, ClusterState after) {
     if (!before.hasLevel(RuleLevel.KEPT_SLOTS) || event instanceof CheckpointEvent.Acked) {
       return;

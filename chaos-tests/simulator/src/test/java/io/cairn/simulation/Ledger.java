@@ -152,7 +152,7 @@ final class Ledger {
           StateMachine.apply(current, new Batch(elapsed, batch.wallMillis(), List.of(event)));
       ClusterState next = step.next();
       elapsed = 0;
-      if (rewound) {
+      if (world.exempt(Exemption.EVENT_OF_OLD_LOG, rewound)) {
         recovers(event, current, next);
         current = next;
         continue;
@@ -224,7 +224,9 @@ final class Ledger {
     boolean counts =
         checkpoint != null && isOf(job, checkpoint, ack) && checkpoint.status().wantsAcks();
     Violation.unless(
-        !counts || rewound || checkpoint.isAcked(ack.getTask()),
+        !counts
+            || checkpoint.isAcked(ack.getTask())
+            || world.exempt(Exemption.ACK_OF_OLD_LOG, rewound),
         "the ack of task %d for checkpoint %d is confirmed and not in the log",
         ack.getTask(),
         ack.getCheckpointId());
@@ -347,7 +349,7 @@ final class Ledger {
       JobState old = before.job(job.id());
       if (job.status() == JobStatus.FINISHED
           && old.status() != JobStatus.FINISHED
-          && finished.add(job.id())) {
+          && !world.exempt(Exemption.FINISHED_AGAIN, !finished.add(job.id()))) {
         long id = job.id().value();
         long cut = transitions.newestCompleted(id);
         List<Position> ends = new ArrayList<>();

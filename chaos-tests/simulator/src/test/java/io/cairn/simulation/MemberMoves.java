@@ -21,12 +21,18 @@ final class MemberMoves {
   private final World world;
   private int newcomers;
   private Move underWay;
+  private boolean allowed = true;
 
   private record Move(String what, String old, ClusterMember fresh, long deadline) {}
 
   MemberMoves(Cluster cluster) {
     this.cluster = cluster;
     this.world = cluster.world();
+  }
+
+  /** Says whether changes may begin from now on. */
+  void allow(boolean mayBegin) {
+    allowed = mayBegin;
   }
 
   boolean isUnderWay() {
@@ -36,7 +42,7 @@ final class MemberMoves {
   /** Somebody begins a change, if none is under way and all have their disks. */
   void begin() {
     SimCoordinator leader = cluster.leader();
-    if (underWay != null || leader == null || !cluster.hasAllDisks()) {
+    if (!allowed || underWay != null || leader == null || !cluster.hasAllDisks()) {
       return;
     }
     Set<String> voters = leader.voters().now();

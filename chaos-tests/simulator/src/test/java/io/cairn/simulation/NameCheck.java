@@ -1,5 +1,6 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
@@ -9,10 +10,10 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Outcome;
+import io.cairn.coordinator.state.model.RestoreOrigin;
 import io.cairn.coordinator.state.model.RestoreWish;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.RuleLevel;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -24,7 +25,7 @@ import java.util.TreeSet;
 /**
  * Follows the history of each job name, so that {@link Outputs} can check the name's output across
  * its jobs. A history goes on for as long as jobs continue the name. It begins anew where a user
- * has accepted that output is repeated or lost.
+ * starts the name afresh, or from a state of another history.
  */
 @SuppressWarnings("ReferenceEquality") // values never change: the same one is an equal one
 final class NameCheck {
@@ -45,8 +46,8 @@ final class NameCheck {
   /** The histories in which a checkpoint has completed. */
   private final Set<JobId> advanced = new HashSet<>();
 
-  /** The histories in which a user has gone back to a cut, or has dropped undelivered output. */
-  private final Set<Long> repeating = new HashSet<>();
+  /** How often users have consented that each history goes back. */
+  private final Map<Long, Integer> consents = new HashMap<>();
 
   NameCheck(World world) {
     this.world = world;
@@ -61,14 +62,14 @@ final class NameCheck {
     return firstOf.get(job).id().value();
   }
 
-  /** Returns whether a user has accepted that output of this job's history is committed again. */
-  boolean repeatsOutput(long job) {
-    return repeating.contains(historyOf(job));
+  /** Returns how often users have consented that this job's history goes back. */
+  int consents(long job) {
+    return consents.getOrDefault(historyOf(job), 0);
   }
 
-  /** A user has accepted that output of this job's history is repeated or lost. */
-  void excuse(long job) {
-    repeating.add(historyOf(job));
+  /** A user has accepted that this job's history goes back once, and repeats output. */
+  void mayGoBack(long job) {
+    consents.merge(historyOf(job), 1, Integer::sum);
   }
 
   /** Returns the checkpoint from which a job began, or 0. */
@@ -88,7 +89,7 @@ final class NameCheck {
       boolean inPlace = after.lastJob() == before.lastJob();
       world.count(inPlace ? "rollback in place" : "rollback as a new job");
       if (inPlace && !before.hasLevel(RuleLevel.SAFE_CHANGES)) {
-        excuse(back.job().value());
+        mayGoBack(back.job().value());
       }
     }
     if (after.requests().next() > before.requests().next()) {
@@ -128,7 +129,7 @@ final class NameCheck {
           && latest != null
           && latest != first
           && !advanced.contains(latest.id())) {
-        world.count(RestoredLog.EARLIER_HISTORY);
+        world.exempt(Exemption.EARLIER_HISTORY);
         present.put(name, first);
       }
     }
@@ -160,10 +161,11 @@ final class NameCheck {
           !advanced.contains(first.id()), "%s is restored from before its output", name);
     }
     RestoreWish wish = event instanceof JobEvent.SubmitJob submit ? submit.restore() : null;
+    boolean goesBack = wish != null && wish.older() && beginsIn(first, job);
     boolean continues =
         wish == null
             ? job.versions().upgrade() != null // It returns to a cut, which may yet fail.
-            : wish.job() == null && !wish.older();
+            : wish.job() == null && (!wish.older() || goesBack);
     if (first == null || !continues) {
       first = job;
     } else {
@@ -176,10 +178,19 @@ final class NameCheck {
       }
     }
     firstOf.put(job.id().value(), first);
+    if (goesBack && continues) {
+      mayGoBack(job.id().value());
+    }
     begins.put(job.id().value(), SavepointMoves.idsBegin(job).value());
     present.put(name, first);
     specs.put(name, job.spec());
     forgotten(event, before, after, name);
+  }
+
+  /** Returns whether a job begins from a state of the history with this first job. */
+  private boolean beginsIn(JobState first, JobState job) {
+    RestoreOrigin origin = job.savepoints().origin();
+    return first != null && origin != null && firstOf.get(origin.job().value()) == first;
   }
 
   /** A name may count as new again only if the cluster remembers as many names as it can. */

@@ -18,7 +18,7 @@ import java.util.Set;
 final class Outputs {
   private final World world;
   private final NameCheck names;
-  private final Map<Lane, Position> visible = new HashMap<>();
+  private final Map<Lane, LaneOutput> visible = new HashMap<>();
   private final Map<Lane, Position> ends = new HashMap<>();
   private final Set<String> seen = new HashSet<>();
 
@@ -43,9 +43,9 @@ final class Outputs {
     return new Lane(names.historyOf(lane.job()), lane.number(), lane.lanes(), lane.since());
   }
 
-  /** A user has accepted that output of this job is repeated or lost. */
-  void excuse(long job) {
-    names.excuse(job);
+  /** A user has accepted that the job goes back once, and repeats output. */
+  void mayGoBack(long job) {
+    names.mayGoBack(job);
   }
 
   /** A sink has made output durable, but not visible. */
@@ -70,13 +70,19 @@ final class Outputs {
   /** A job that begins from what another one left goes on with the other's lane there. */
   void begins(Lane lane, Position from) {
     if (names.beginOf(lane.job()) == names.beginOf(names.historyOf(lane.job()))) {
-      visible.putIfAbsent(inHistory(lane), from);
+      visible.putIfAbsent(inHistory(lane), new LaneOutput(from));
     }
   }
 
   /** The job has other lanes from there on: this one has to make visible all up to there. */
   void ends(Lane lane, Position at) {
     ends.put(inHistory(lane), at);
+  }
+
+  /** A user has dropped sinks that have not made all visible up to there. Others begin there. */
+  void dropped(long job, Position at) {
+    long history = names.historyOf(job);
+    ends.entrySet().removeIf(end -> end.getKey().job() == history && end.getValue().equals(at));
   }
 
   /** A sink makes output visible. */
@@ -88,9 +94,6 @@ final class Outputs {
       return;
     }
     world.count("sink commits");
-    if (names.repeatsOutput(job)) {
-      return;
-    }
     Violation.unless(
         !rolledBack.contains(transaction),
         "job %d commits %s, which a restart has rolled back",
@@ -101,14 +104,16 @@ final class Outputs {
       mustNotRepeatOthers(lane);
       olderMustBeAtTheirEnd(lane);
     }
-    Position before = visible.getOrDefault(lane, lane.since());
+    LaneOutput before = visible.computeIfAbsent(lane, fresh -> new LaneOutput(fresh.since()));
     Violation.unless(
-        before.equals(output.from()),
+        before.endsAt(output.from())
+            || world.exempt(
+                Exemption.REPEATED_OUTPUT, before.mayGoBackTo(output.from(), names.consents(job))),
         "%s has made visible all up to %s, and now commits %s",
         lane,
-        before,
+        before.visible(),
         output);
-    visible.put(lane, output.to());
+    before.add(output);
   }
 
   private void mustNotRepeatOthers(Lane fresh) {
@@ -116,10 +121,13 @@ final class Outputs {
         (lane, reached) -> {
           boolean sibling = lane.lanes() == fresh.lanes() && lane.since().equals(fresh.since());
           Violation.unless(
-              lane.job() != fresh.job() || sibling || reached.isWithin(fresh.since()),
+              lane.job() != fresh.job()
+                  || sibling
+                  || reached.visible().isWithin(fresh.since())
+                  || world.exempt(Exemption.REPEATED_OUTPUT, names.consents(fresh.job()) > 0),
               "%s has made visible all up to %s, and now %s begins before that",
               lane,
-              reached,
+              reached.visible(),
               fresh);
         });
   }
@@ -128,14 +136,14 @@ final class Outputs {
     ends.forEach(
         (lane, end) -> {
           if (lane.job() == fresh.job() && end.equals(fresh.since()) && !lane.equals(fresh)) {
-            Position reached = visible.getOrDefault(lane, lane.since());
+            LaneOutput reached = visible.getOrDefault(lane, new LaneOutput(lane.since()));
             world.count("lanes end where others begin");
             Violation.unless(
-                reached.equals(end),
+                isAt(lane, reached, end),
                 "%s ends at %s where the job got other lanes, and has made visible all up to %s",
                 lane,
                 end,
-                reached);
+                reached.visible());
           }
         });
   }
@@ -157,19 +165,18 @@ final class Outputs {
 
   /** Returns whether one of so many sinks has made all visible up to there. */
   boolean hasReached(long job, int number, int lanes, Position at) {
-    return names.repeatsOutput(job)
-        || visible.entrySet().stream()
-            .anyMatch(
-                entry ->
-                    isOf(
-                        entry.getKey(), names.historyOf(job), number, lanes, at, entry.getValue()));
+    long history = names.historyOf(job);
+    return visible.entrySet().stream()
+        .filter(each -> each.getKey().job() == history)
+        .filter(each -> each.getKey().number() == number && each.getKey().lanes() == lanes)
+        .anyMatch(each -> isAt(each.getKey(), each.getValue(), at));
   }
 
-  private static boolean isOf(
-      Lane lane, long job, int number, int lanes, Position end, Position reached) {
-    return lane.job() == job
-        && lane.number() == number
-        && lane.lanes() == lanes
-        && reached.equals(end);
+  /** A lane that has gone back may have made more visible before. It may never have less. */
+  private boolean isAt(Lane lane, LaneOutput output, Position end) {
+    return output.endsAt(end)
+        || world.exempt(
+            Exemption.REPEATED_OUTPUT,
+            names.consents(lane.job()) > 0 && end.isWithin(output.visible()));
   }
 }

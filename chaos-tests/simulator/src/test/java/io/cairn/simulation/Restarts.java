@@ -99,9 +99,14 @@ final class Restarts {
             .formatted(now.id(), now.detail(), event));
   }
 
-  static void aborted(Faults faults, Event event, JobState job, CheckpointState aborted) {
+  static void aborted(
+      World world, Faults faults, Event event, JobState job, CheckpointState aborted) {
     CheckpointState newest = job.checkpoint(job.newestCompleted());
     boolean newestIsRequested = newest != null && newest.kind() != CheckpointKind.PERIODIC;
+    // A completed cut ends the attempt that has taken it, and so all its other checkpoints.
+    boolean followsCut =
+        newest != null && newest.kind().isCut() && newest.attempt().equals(aborted.attempt());
+    boolean isReplaced = job.versions().of(aborted.attempt()) != null;
     boolean takesStopBack =
         event instanceof JobEvent.StopJob stop && stop.mode() == StopMode.CONTINUE;
     // The sources have stopped for that cut, so the job restarts, which aborts older checkpoints
@@ -116,12 +121,16 @@ final class Restarts {
           case PERSON -> event instanceof JobEvent.RestartJob || takesStopBack;
           case NEWER_COMPLETION -> newestIsRequested;
           // Withdrawing a stop restarts a job whose sources have stopped already.
-          case NEWER_ATTEMPT -> newestIsRequested || takesStopBack || cutIsWithdrawn;
+          case NEWER_ATTEMPT -> followsCut || isReplaced || takesStopBack || cutIsWithdrawn;
           default -> false;
         };
     AbortReason reason = aborted.abort();
     Violation.unless(
-        !faults.coordinatorsOnly || byPeople || job.versions().of(aborted.attempt()) != null,
+        !faults.coordinatorsOnly
+            || byPeople
+            || world.exempt(
+                Exemption.ABORT_BY_FAULTY_VERSION,
+                isReplaced && Version.of(job.specOf(aborted)) != Version.GOOD),
         "checkpoint %s is aborted (%s) though only coordinators failed",
         aborted.id(),
         reason);

@@ -21,8 +21,6 @@ import java.util.stream.Stream;
  */
 final class RestoredLog {
 
-  static final String EARLIER_HISTORY = "log restored: a name returns to its earlier history";
-
   private static final String RESTORED = "log restored";
   private static final String NEW_JOB = "log restored: it lacks a job";
   private static final String OTHER_SPEC = "log restored: a job was rescaled or upgraded since";
@@ -47,22 +45,23 @@ final class RestoredLog {
         .toList();
   }
 
-  /** Returns false if the run has given no backup that is of use. */
-  boolean run(long restoreMicros) {
+  /** Returns false if the run has met {@link Exemption#SKIPPED_JOB}, and cannot go on. */
+  boolean run(long restoreMicros, MemberMoves moves) {
     Ledger ledger = cluster.ledger();
-    simulation.advanceWhile(this::hasFounders, world.random.nextLong(restoreMicros * 3 / 4));
+    // Backups of other members may have no majority, so nobody changes them until the restore.
+    moves.allow(false);
+    simulation.advanceWhile(() -> true, world.random.nextLong(restoreMicros * 3 / 4));
+    simulation.advanceWhile(
+        () -> !ledger.state().hasLevel(RuleLevel.OLD_LOGS), restoreMicros - world.micros());
     List<SimCoordinator> members = cluster.coordinators();
     List<RaftDisk> backups = members.stream().map(one -> one.disk.copy()).toList();
     long index = ledger.index();
     ClusterState then = ledger.state();
-    simulation.advanceWhile(this::hasFounders, restoreMicros - world.micros());
-    // A backup of other members, or of an empty disk, may have no majority.
-    if (!then.hasLevel(RuleLevel.OLD_LOGS)
-        || !hasFounders()
-        || !members.equals(cluster.coordinators())
-        || backups.stream().anyMatch(RaftDisk::isRebuilding)
-        || !isOlderThanStore(then)) {
-      return false;
+    simulation.advanceWhile(() -> true, restoreMicros - world.micros());
+    moves.allow(true);
+    if (world.exempt(Exemption.INCOMPLETE_BACKUP, backups.stream().anyMatch(RaftDisk::isRebuilding))
+        || world.exempt(Exemption.BACKUP_THAT_LOOKS_CURRENT, !isOlderThanStore(then))) {
+      return true;
     }
     count(then, ledger.state());
     for (int i = 0; i < members.size(); i++) {
@@ -77,11 +76,7 @@ final class RestoredLog {
     }
     world.after(world.delay(0, 10_000 * World.MILLI), cluster.eternal(), cluster.faults()::end);
     simulation.until(this::continueJobs);
-    return !ledger.skipsLostJob();
-  }
-
-  private boolean hasFounders() {
-    return cluster.ledger().state().members().present().size() == 0;
+    return !world.exempt(Exemption.SKIPPED_JOB, ledger.skipsLostJob());
   }
 
   /** Returns whether the store has a checkpoint that was requested after the backup. */
@@ -127,6 +122,9 @@ final class RestoredLog {
         if (really == null
             || !really.spec().name().equals(job.spec().name())
             || hasEndedWithoutTrace(really)) {
+          if (!job.status().isEnded()) {
+            world.exempt(Exemption.INFORMED_OPERATOR);
+          }
           commands.add(
               new JobEvent.StopJob("again-cancelled-" + ++requests, job.id(), StopMode.CANCEL));
         }

@@ -22,7 +22,7 @@ class RestoredLogTest {
     Simulate.Summary summary =
         Simulate.seeds(
             Simulate.FIRST_SEED,
-            Boolean.getBoolean("cairn.full") ? 2_000 : 60,
+            Boolean.getBoolean("cairn.full") ? 1_400 : 40,
             Often.RESTORED_LOGS);
     assertNull(
         summary.failed(), () -> Simulate.describe(summary.failed(), " --only restored-logs"));

@@ -102,6 +102,10 @@ final class Script {
     return jobs;
   }
 
+  MemberMoves members() {
+    return members;
+  }
+
   Savepoints savepoints() {
     return savepoints;
   }

@@ -79,6 +79,7 @@ public final class Simulate {
       throw new IllegalStateException(e);
     } finally {
       threads.shutdownNow();
+      System.out.println("exemptions in " + done + " seeds:\n" + Exemption.report(counts));
     }
   }
 

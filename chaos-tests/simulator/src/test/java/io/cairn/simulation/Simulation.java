@@ -103,7 +103,7 @@ public final class Simulation {
     script.start();
     progress.watch();
     if (restoresLog) {
-      if (!new RestoredLog(this, cluster).run(faultsUntil)) {
+      if (!new RestoredLog(this, cluster).run(faultsUntil, script.members())) {
         return;
       }
     } else if (cluster.setup().drill() == null) {

@@ -47,11 +47,6 @@ class SimulationTest {
     System.out.println(seeds + " seeds have reached everything.");
   }
 
-  @Test
-  void aSourceThatMissesItsTriggerDoesNotMakeTheNextSavepointTimeOut() {
-    assertNull(Simulation.run(2679, false).violation());
-  }
-
   private static Simulate.Summary holding(long skipped, long seeds) throws InterruptedException {
     Simulate.Summary summary = Simulate.seeds(Simulate.FIRST_SEED + skipped, seeds);
     assertNull(

@@ -205,7 +205,7 @@ final class Transitions {
         world.count("checkpoint salvaged");
       }
     } else if (to == CheckpointStatus.ABORTED) {
-      Restarts.aborted(faults, event, job, now);
+      Restarts.aborted(world, faults, event, job, now);
       Restarts.givenUp(event, job, was, now);
     }
   }

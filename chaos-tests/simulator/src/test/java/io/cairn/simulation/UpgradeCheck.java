@@ -189,15 +189,14 @@ final class UpgradeCheck {
       long id = job.id().value();
       int lanes = Graph.of(job.graphOf(job.existing(upgrade.cut()))).lanes();
       for (int lane = 0; lane < lanes; lane++) {
-        if (!outputs.hasReached(
-            id, lane, lanes, cuts.at(id, upgrade.cut().value(), "write", lane))) {
+        Position cut = cuts.at(id, upgrade.cut().value(), "write", lane);
+        if (!outputs.hasReached(id, lane, lanes, cut)) {
           Violation.unless(
-              mayLoseOutput,
+              world.exempt(Exemption.UNDELIVERED_OUTPUT, mayLoseOutput),
               "sink %d of %s is removed, and has not committed the cut",
               lane,
               job.id());
-          world.count(UPGRADE + "drops undelivered output");
-          outputs.excuse(id);
+          outputs.dropped(id, cut);
         }
       }
     }
@@ -215,7 +214,7 @@ final class UpgradeCheck {
 
   /** Only now may output be repeated. After a return that has failed, it must stay exact. */
   private void returned(JobState job, Upgrade upgrade) {
-    outputs.excuse(job.id().value());
+    outputs.mayGoBack(job.id().value());
     VersionHistory history = job.versions().history();
     PreviousVersion target = history.version(history.returnedTo());
     world.count(target != null && target.returnedTo() != 0 ? "return undone" : "return DONE");
@@ -244,8 +243,10 @@ final class UpgradeCheck {
         !faults.coordinatorsOnly
             || version != Version.GOOD
             || byUser
-            || isRefused(upgrade)
-            || (event instanceof VersionEvent.UpgradeOverdue && gotSlotsLate(before, job, upgrade)),
+            || world.exempt(Exemption.ROLLBACK_WITHOUT_SLOTS, lacksSlots(before, job, upgrade))
+            || world.exempt(
+                Exemption.ROLLBACK_AFTER_LATE_SLOTS,
+                event instanceof VersionEvent.UpgradeOverdue && gotSlotsLate(before, job, upgrade)),
         "a good upgrade is rolled back though only coordinators failed: %s",
         upgrade.reason());
     if (old == null || old.versions().starting() == null) {
@@ -280,8 +281,15 @@ final class UpgradeCheck {
     return waited != null && state.elapsedMillis() - waited < upgrade.request().timeoutMillis() / 4;
   }
 
-  /** Other jobs and drains may have taken the slots. */
-  private static boolean isRefused(Upgrade upgrade) {
-    return upgrade.reason().contains("slots are needed");
+  /** Returns whether the reason is a lack of slots, and the simulator's own count confirms it. */
+  private static boolean lacksSlots(ClusterState state, JobState job, Upgrade upgrade) {
+    int free = KeptSlotsCheck.capacity(state, job.pool());
+    for (JobState other : state.jobs().values()) {
+      if (!other.id().equals(job.id())) {
+        free -= KeptSlotsCheck.mostClaimed(state, other, job.pool());
+      }
+    }
+    return upgrade.reason().contains("slots are needed")
+        && KeptSlotsCheck.slotsOf(upgrade.request().spec().graph()) > free;
   }
 }

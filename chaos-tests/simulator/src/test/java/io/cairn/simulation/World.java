@@ -196,6 +196,20 @@ final class World {
     counts.merge(what, 1, Integer::sum);
   }
 
+  /** Counts the use of an exemption if it applies, and returns whether it does. */
+  boolean exempt(Exemption exemption, boolean applies) {
+    if (applies) {
+      exempt(exemption);
+    }
+    return applies;
+  }
+
+  /** Counts the use of an exemption. */
+  void exempt(Exemption exemption) {
+    count(exemption.key());
+    trace("", "%s", exemption.key());
+  }
+
   /** A line for people; costs nothing unless this run is traced. */
   @FormatMethod
   void trace(String who, @FormatString String format, Object... arguments) {
