@@ -42,7 +42,7 @@ class ArchitectureTest {
         new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .withImportOption(location -> !location.contains("/io/cairn/chaos/"))
-.withImportOption(location -> !location.contains("-tests.jar"))
+            .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages("io.cairn");
   }
 
@@ -414,7 +414,12 @@ class ArchitectureTest {
     slices().matching("io.cairn.storage.(*)..").should().beFreeOfCycles().check(cairn);
     slices().matching("io.cairn.process.(*)..").should().beFreeOfCycles().check(cairn);
     for (String parent :
-        List.of("agent.task", "coordinator.state", "coordinator.leader", "coordinator.replication", "storage.state")) {
+        List.of(
+            "agent.task",
+            "coordinator.state",
+            "coordinator.leader",
+            "coordinator.replication",
+            "storage.state")) {
       JavaClasses classes = cairn.that(resideInAPackage("io.cairn." + parent + ".."));
       slices().matching("io.cairn.(**)").should().beFreeOfCycles().check(classes);
     }

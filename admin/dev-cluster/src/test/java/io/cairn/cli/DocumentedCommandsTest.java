@@ -136,8 +136,8 @@ final class DocumentedCommandsTest {
         files(
             ".java",
             "raft-coordinator/src/main",
-"raft-coordinator/cluster-state/src/main",
-"raft-coordinator/replication/src/main",
+            "raft-coordinator/cluster-state/src/main",
+            "raft-coordinator/replication/src/main",
             "task-agent/src/main",
             "libraries/state-reader/src/main",
             "testing/src/main",

@@ -2,13 +2,13 @@ package io.cairn.simulation;
 
 import io.cairn.agent.channel.ChannelBuffer;
 import io.cairn.agent.session.Dialer;
-import io.cairn.coordinator.state.graph.JobGraph;
-import io.cairn.coordinator.state.value.AgentId;
-import io.cairn.coordinator.state.value.Pools;
 import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.Membership;
 import io.cairn.coordinator.replication.election.LeaderWatch.ProbeResult;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.value.AgentId;
+import io.cairn.coordinator.state.value.Pools;
 import io.cairn.process.HostPort;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.JobSpec;

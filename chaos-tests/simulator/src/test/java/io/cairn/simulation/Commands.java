@@ -1,18 +1,18 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.state.event.AgentEvent;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
-import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.model.BadRecordOverride;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.RestoreWish;
 import io.cairn.coordinator.state.model.StopMode;
+import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.AgentId;
-import io.cairn.coordinator.protocol.CheckpointKind;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

@@ -1,15 +1,15 @@
 package io.cairn.simulation;
 
 import io.cairn.agent.snapshot.CopyId;
+import io.cairn.coordinator.leader.PreparedMove;
 import io.cairn.coordinator.state.event.AgentEvent;
 import io.cairn.coordinator.state.event.JobEvent;
-import io.cairn.coordinator.state.setting.JobSettings;
-import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.setting.JobSettings;
+import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.AgentId;
-import io.cairn.coordinator.leader.PreparedMove;
 import io.cairn.protocol.FormatLevel;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,15 +1,15 @@
 package io.cairn.simulation;
 
 import io.cairn.agent.task.SinkLists;
+import io.cairn.coordinator.codec.RecordCodec;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.member.CounterFloors;
 import io.cairn.coordinator.state.model.ForeignCheckpoint;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.codec.RecordCodec;
-import io.cairn.coordinator.protocol.value.Attempt;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.protocol.v1.SnapshotHandle;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.IOException;

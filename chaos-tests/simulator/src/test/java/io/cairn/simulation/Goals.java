@@ -1,10 +1,10 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.setting.CheckpointSchedule;
 import io.cairn.coordinator.state.setting.Setting;
-import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.protocol.CheckpointState;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,16 +1,16 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.member.Exclusion;
-import io.cairn.coordinator.state.rules.slots.Slots;
-import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.rules.slots.Slots;
+import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.simulation.Ailments.Ailment;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -57,13 +57,17 @@ class GraySimulationTest {
   @Test
   void tasksThatStayOnAnExcludedAgent() throws Exception {
     planted.mustBeFound(
-        Walk.GRAY, "has not gone around", Map.of(LEADER + "sickness.HealthDuties", stub("evict", "plan")));
+        Walk.GRAY,
+        "has not gone around",
+        Map.of(LEADER + "sickness.HealthDuties", stub("evict", "plan")));
   }
 
   @Test
   void anEvictionThatUsesUpARestart() throws Exception {
     planted.mustBeFound(
-        Walk.GRAY, "uses up a restart", Map.of(RULES + "jobs.JobRules", stub("hasLevel", "excusedIf")));
+        Walk.GRAY,
+        "uses up a restart",
+        Map.of(RULES + "jobs.JobRules", stub("hasLevel", "excusedIf")));
   }
 
   @Test

@@ -2,12 +2,12 @@ package io.cairn.simulation;
 
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.state.event.JobEvent;
-import io.cairn.coordinator.state.setting.CheckpointSchedule;
-import io.cairn.coordinator.state.setting.JobSettings;
-import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.StopMode;
+import io.cairn.coordinator.state.setting.CheckpointSchedule;
+import io.cairn.coordinator.state.setting.JobSettings;
+import io.cairn.coordinator.state.setting.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

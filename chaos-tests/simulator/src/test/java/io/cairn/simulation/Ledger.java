@@ -1,5 +1,10 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.replication.AppliedListener;
+import io.cairn.coordinator.replication.AppliedListener.Applied;
 import io.cairn.coordinator.state.StateMachine;
 import io.cairn.coordinator.state.Step;
 import io.cairn.coordinator.state.event.Batch;
@@ -12,11 +17,6 @@ import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.Pools;
-import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.protocol.CheckpointStatus;
-import io.cairn.coordinator.protocol.value.CheckpointId;
-import io.cairn.coordinator.replication.AppliedListener;
-import io.cairn.coordinator.replication.AppliedListener.Applied;
 import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.util.ArrayList;

@@ -2,13 +2,13 @@ package io.cairn.simulation;
 
 import io.cairn.coordinator.state.event.AgentEvent;
 import io.cairn.coordinator.state.event.JobEvent;
-import io.cairn.coordinator.state.setting.JobSettings;
-import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.RestoreWish;
 import io.cairn.coordinator.state.model.StopMode;
+import io.cairn.coordinator.state.setting.JobSettings;
+import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.RuleLevel;

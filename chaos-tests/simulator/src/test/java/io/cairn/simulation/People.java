@@ -1,10 +1,10 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.replication.Term;
+import io.cairn.coordinator.replication.node.SimulatedReplica;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.replication.Term;
-import io.cairn.coordinator.replication.node.SimulatedReplica;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

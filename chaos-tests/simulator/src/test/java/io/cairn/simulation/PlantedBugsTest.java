@@ -12,15 +12,6 @@ import io.cairn.agent.task.Twice;
 import io.cairn.agent.task.exchange.Barrier;
 import io.cairn.agent.task.exchange.CutTooEarly;
 import io.cairn.agent.task.exchange.OutputPort;
-import io.cairn.coordinator.state.DrainedInVain;
-import io.cairn.coordinator.state.FloorsForgotten;
-import io.cairn.coordinator.state.PaceTooSlow;
-import io.cairn.coordinator.state.RegionForgotten;
-import io.cairn.coordinator.state.RestoreWhatWasExpected;
-import io.cairn.coordinator.state.SalvageNothing;
-import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.codec.HistoryLost;
 import io.cairn.coordinator.leader.PublishAborted;
 import io.cairn.coordinator.leader.PublishTooEarly;
@@ -34,6 +25,15 @@ import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.replication.node.ReadAtOnce;
 import io.cairn.coordinator.session.ConfirmTooEarly;
+import io.cairn.coordinator.state.DrainedInVain;
+import io.cairn.coordinator.state.FloorsForgotten;
+import io.cairn.coordinator.state.PaceTooSlow;
+import io.cairn.coordinator.state.RegionForgotten;
+import io.cairn.coordinator.state.RestoreWhatWasExpected;
+import io.cairn.coordinator.state.SalvageNothing;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.value.JobId;
 import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.function.IntPredicate;
@@ -472,9 +472,7 @@ class PlantedBugsTest {
     planted.mustBeFound(
         Walk.CLUSTER,
         "ms again, its goal is",
-        Map.of(
-            COORDINATOR + "state.model.Pace",
-            Advice.to(PaceTooSlow.class).on(named("chosen"))));
+        Map.of(COORDINATOR + "state.model.Pace", Advice.to(PaceTooSlow.class).on(named("chosen"))));
   }
 
   @Test

@@ -1,11 +1,11 @@
 package io.cairn.simulation;
 
-import io.cairn.coordinator.state.setting.CheckpointSchedule;
-import io.cairn.coordinator.state.model.AttemptState;
-import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.model.AttemptState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.setting.CheckpointSchedule;
 
 /**
  * What the tables of docs/internals/state-machines.md say on attempts and policies, counted and

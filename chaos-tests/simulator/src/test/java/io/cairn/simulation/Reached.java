@@ -1,7 +1,7 @@
 package io.cairn.simulation;
 
-import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.process.failpoint.Failpoint;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -1,16 +1,16 @@
 package io.cairn.simulation;
 
-import io.cairn.coordinator.state.setting.Setting;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.AgentStatus;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.StopMode;
+import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,11 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.snapshot.SnapshotPhase;
+import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import io.cairn.coordinator.state.event.AgentEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
@@ -8,12 +14,6 @@ import io.cairn.coordinator.state.model.AttemptState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.StopMode;
 import io.cairn.coordinator.state.value.TaskPhase;
-import io.cairn.coordinator.protocol.AbortReason;
-import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.protocol.CheckpointStatus;
-import io.cairn.coordinator.protocol.snapshot.SnapshotPhase;
-import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 
 /**
  * Why attempts end and checkpoints are aborted. Where only coordinators fail, people may end the

@@ -1,5 +1,6 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.event.OldLogEvent;
@@ -7,7 +8,6 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.StopMode;
 import io.cairn.coordinator.state.value.RuleLevel;
-import io.cairn.coordinator.protocol.CheckpointState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.event.VersionEvent;
-import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.PreviousVersion;
@@ -12,9 +12,9 @@ import io.cairn.coordinator.state.model.StopMode;
 import io.cairn.coordinator.state.model.UpgradeRequest;
 import io.cairn.coordinator.state.model.VersionHistory;
 import io.cairn.coordinator.state.model.VersionStep;
+import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.RuleLevel;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

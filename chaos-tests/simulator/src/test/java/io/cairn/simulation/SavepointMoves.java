@@ -1,5 +1,9 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
@@ -9,10 +13,6 @@ import io.cairn.coordinator.state.model.CutReturn;
 import io.cairn.coordinator.state.model.ForeignCheckpoint;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.RestoreOrigin;
-import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.protocol.CheckpointStatus;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -1,13 +1,13 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.RestoreWish;
 import io.cairn.coordinator.state.model.StopMode;
-import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.protocol.CheckpointState;
 import java.util.ArrayList;
 import java.util.List;
 

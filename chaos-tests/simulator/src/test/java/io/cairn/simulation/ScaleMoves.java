@@ -1,6 +1,10 @@
 package io.cairn.simulation;
 
 import io.cairn.api.SinceLevel;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.graph.FailoverRegions;
@@ -12,10 +16,6 @@ import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.Upgrade;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.protocol.CheckpointStatus;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

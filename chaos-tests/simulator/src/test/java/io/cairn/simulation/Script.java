@@ -1,5 +1,8 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.state.model.ClusterLimits;
@@ -7,9 +10,6 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.StopMode;
 import io.cairn.coordinator.state.value.RuleLevel;
-import io.cairn.coordinator.protocol.AbortReason;
-import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.protocol.FormatLevel;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.cairn.simulation;
 
-import io.cairn.coordinator.state.model.ClusterLimits;
 import io.cairn.coordinator.leader.PreparedMove;
+import io.cairn.coordinator.state.model.ClusterLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

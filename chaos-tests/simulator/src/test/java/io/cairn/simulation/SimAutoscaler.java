@@ -1,16 +1,16 @@
 package io.cairn.simulation;
 
-import io.cairn.coordinator.state.event.Event;
-import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.state.model.JobStatus;
-import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.progress.ReportedProgress;
 import io.cairn.coordinator.progress.TaskCounters;
 import io.cairn.coordinator.progress.TaskHealth;
 import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.replication.node.SimulatedReplica;
 import io.cairn.coordinator.scaling.Autoscaler;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.value.JobId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.cairn.simulation;
 
-import io.cairn.coordinator.state.member.Symptom;
 import io.cairn.coordinator.sickness.Evidence;
+import io.cairn.coordinator.state.member.Symptom;
 import io.cairn.process.health.EssentialThreads;
 import io.cairn.process.health.ProbeHistory;
 import io.cairn.process.health.Reading;

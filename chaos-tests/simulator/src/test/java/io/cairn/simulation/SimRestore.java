@@ -1,11 +1,11 @@
 package io.cairn.simulation;
 
 import io.cairn.agent.task.SinkLists;
-import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.OperatorRestore;
 import io.cairn.protocol.v1.SnapshotHandle;

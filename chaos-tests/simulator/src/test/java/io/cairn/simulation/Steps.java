@@ -1,19 +1,19 @@
 package io.cairn.simulation;
 
 import io.cairn.agent.snapshot.CopyId;
-import io.cairn.coordinator.state.rules.slots.Slots;
+import io.cairn.coordinator.leader.PreparedMove;
+import io.cairn.coordinator.leader.agents.TaskKey;
+import io.cairn.coordinator.leader.placement.JobCopies;
+import io.cairn.coordinator.leader.placement.Standby;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.AgentStatus;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.value.AgentId;
-import io.cairn.coordinator.leader.placement.JobCopies;
-import io.cairn.coordinator.leader.PreparedMove;
-import io.cairn.coordinator.leader.placement.Standby;
-import io.cairn.coordinator.leader.agents.TaskKey;
-import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.protocol.CheckpointState;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,5 @@
 package io.cairn.simulation;
 
-import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.CheckpointStatus;
@@ -10,6 +8,8 @@ import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.IOException;
 import java.util.Arrays;

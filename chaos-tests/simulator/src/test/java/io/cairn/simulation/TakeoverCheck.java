@@ -1,17 +1,17 @@
 package io.cairn.simulation;
 
 import io.cairn.agent.snapshot.CopyId;
+import io.cairn.coordinator.leader.placement.CopyBoard;
+import io.cairn.coordinator.leader.placement.JobCopies;
+import io.cairn.coordinator.leader.placement.Standby;
 import io.cairn.coordinator.state.event.JobEvent;
-import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.AgentStatus;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.value.AgentId;
-import io.cairn.coordinator.leader.placement.CopyBoard;
-import io.cairn.coordinator.leader.placement.JobCopies;
-import io.cairn.coordinator.leader.placement.Standby;
 import java.util.ArrayList;
 import java.util.List;
 

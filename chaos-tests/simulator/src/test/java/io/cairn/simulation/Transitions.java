@@ -1,6 +1,12 @@
 package io.cairn.simulation;
 
 import io.cairn.coordinator.checker.ProtocolInvariants;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.snapshot.SnapshotPhase;
+import io.cairn.coordinator.protocol.snapshot.TaskProgress;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.event.MemberEvent;
@@ -12,12 +18,6 @@ import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.PreviousVersion;
 import io.cairn.coordinator.state.model.Upgrade;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.protocol.CheckpointStatus;
-import io.cairn.coordinator.protocol.snapshot.SnapshotPhase;
-import io.cairn.coordinator.protocol.snapshot.TaskProgress;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;

@@ -1,10 +1,10 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.event.VersionEvent;
-import io.cairn.coordinator.state.rules.slots.Slots;
-import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
@@ -13,10 +13,10 @@ import io.cairn.coordinator.state.model.StopMode;
 import io.cairn.coordinator.state.model.Upgrade;
 import io.cairn.coordinator.state.model.UpgradeStatus;
 import io.cairn.coordinator.state.model.VersionHistory;
+import io.cairn.coordinator.state.rules.slots.Slots;
+import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.RuleLevel;
-import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.protocol.CheckpointStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -6,6 +6,8 @@ import static net.bytebuddy.matcher.ElementMatchers.named;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.CutReturn;
 import io.cairn.coordinator.state.model.JobSpec;
@@ -15,8 +17,6 @@ import io.cairn.coordinator.state.model.Upgrade;
 import io.cairn.coordinator.state.model.UpgradeRequest;
 import io.cairn.coordinator.state.model.UpgradeStatus;
 import io.cairn.coordinator.state.value.AgentId;
-import io.cairn.coordinator.protocol.AbortCause;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
@@ -115,13 +115,17 @@ class UpgradeSimulationTest {
   @Tag("simulator")
   void aRollbackThatLeavesACommittingCheckpoint() throws Exception {
     mustBeFound(
-        "outlives the version that took it", RULES + "changes.UpgradeRules", "abortCheckpoints", "nothing");
+        "outlives the version that took it",
+        RULES + "changes.UpgradeRules",
+        "abortCheckpoints",
+        "nothing");
   }
 
   @Test
   @Tag("simulator")
   void aSinkThatIsRemovedBeforeItHasCommittedTheCut() throws Exception {
-    mustBeFound("has not committed the cut", RULES + "changes.UpgradeSteps", "uncommittedSink", "none");
+    mustBeFound(
+        "has not committed the cut", RULES + "changes.UpgradeSteps", "uncommittedSink", "none");
   }
 
   @Test
@@ -158,7 +162,11 @@ class UpgradeSimulationTest {
   @Tag("simulator")
   void aReturnThatRestoresTodaysState() throws Exception {
     mustBeFound(
-        Walk.ROLLBACKS, "restores checkpoint", RULES + "attempts.AttemptRules", "continuesFrom", "newest");
+        Walk.ROLLBACKS,
+        "restores checkpoint",
+        RULES + "attempts.AttemptRules",
+        "continuesFrom",
+        "newest");
   }
 
   @Test
@@ -178,7 +186,8 @@ class UpgradeSimulationTest {
   @Test
   @Tag("simulator")
   void aCutThatExpiresDuringTheReturnToIt() throws Exception {
-    mustBeFound(Walk.ROLLBACKS, "returns to it", RULES + "restores.KeptCuts", "returning", "forward");
+    mustBeFound(
+        Walk.ROLLBACKS, "returns to it", RULES + "restores.KeptCuts", "returning", "forward");
   }
 
   @Test

@@ -1,11 +1,11 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.Placement;
 import io.cairn.coordinator.state.model.Upgrade;
 import io.cairn.coordinator.state.value.AgentId;
-import io.cairn.coordinator.protocol.CheckpointState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

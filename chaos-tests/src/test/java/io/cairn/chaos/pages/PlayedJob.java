@@ -1,5 +1,13 @@
 package io.cairn.chaos.pages;
 
+import io.cairn.coordinator.progress.RecentPaces;
+import io.cairn.coordinator.progress.ReportedProgress;
+import io.cairn.coordinator.progress.TaskCounters;
+import io.cairn.coordinator.progress.TaskHealth;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
+import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
@@ -10,14 +18,6 @@ import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.TaskPhase;
-import io.cairn.coordinator.progress.RecentPaces;
-import io.cairn.coordinator.progress.ReportedProgress;
-import io.cairn.coordinator.progress.TaskCounters;
-import io.cairn.coordinator.progress.TaskHealth;
-import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
-import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,10 +1,5 @@
 package io.cairn.chaos.pages;
 
-import io.cairn.coordinator.state.Step;
-import io.cairn.coordinator.state.event.Batch;
-import io.cairn.coordinator.state.event.Event;
-import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.replication.AppliedListener;
 import io.cairn.coordinator.replication.GroupChangeException;
 import io.cairn.coordinator.replication.GroupChangeException.Reason;
@@ -15,6 +10,11 @@ import io.cairn.coordinator.replication.ReplicaGroup;
 import io.cairn.coordinator.replication.ReplicaStatus;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
+import io.cairn.coordinator.state.Step;
+import io.cairn.coordinator.state.event.Batch;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.process.HostPort;
 import java.util.List;
 import java.util.Optional;

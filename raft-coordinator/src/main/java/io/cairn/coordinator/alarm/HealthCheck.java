@@ -1,10 +1,9 @@
 package io.cairn.coordinator.alarm;
 
 import io.cairn.admin.answer.ReplicaInfo;
-import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.alarm.ReplicaComparison.Answer;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.cluster.PeerClient;
-import io.cairn.coordinator.alarm.ReplicaComparison.Answer;
 import io.cairn.coordinator.http.Audience;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.Failures;
@@ -14,6 +13,7 @@ import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.NotLeaderException;
 import io.cairn.coordinator.replication.ReplicaStatus;
 import io.cairn.coordinator.replication.SharedRounds;
+import io.cairn.coordinator.state.model.ClusterState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

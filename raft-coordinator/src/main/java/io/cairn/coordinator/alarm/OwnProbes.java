@@ -1,8 +1,8 @@
 package io.cairn.coordinator.alarm;
 
 import io.cairn.admin.answer.ReplicaInfo;
-import io.cairn.coordinator.state.member.Symptom;
 import io.cairn.coordinator.sickness.Evidence;
+import io.cairn.coordinator.state.member.Symptom;
 import io.cairn.process.health.EssentialThreads;
 import io.cairn.process.health.Reading;
 import java.util.EnumMap;

@@ -1,13 +1,13 @@
 package io.cairn.coordinator.alarm;
 
 import io.cairn.admin.answer.ReplicaInfo;
-import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.cluster.PeerClient;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.leader.store.StoreClaim;
 import io.cairn.coordinator.leader.store.StoreFit;
 import io.cairn.coordinator.replication.ClusterMember;
+import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.process.health.EssentialThreads;
 import java.time.Duration;
 import java.util.Optional;

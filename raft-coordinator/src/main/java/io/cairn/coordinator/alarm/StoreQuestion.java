@@ -1,9 +1,9 @@
 package io.cairn.coordinator.alarm;
 
-import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.leader.store.TrialWrite;
 import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
 import io.cairn.process.health.Prober;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.OwnerProbe;

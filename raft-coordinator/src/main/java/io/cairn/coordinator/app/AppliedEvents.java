@@ -1,18 +1,18 @@
 package io.cairn.coordinator.app;
 
-import io.cairn.coordinator.state.event.CheckpointEvent;
-import io.cairn.coordinator.state.member.Exclusion;
-import io.cairn.coordinator.state.member.MemberDirectory;
-import io.cairn.coordinator.state.member.MemberState;
-import io.cairn.coordinator.state.rules.Change;
-import io.cairn.coordinator.state.timeline.Transitions;
-import io.cairn.coordinator.state.setting.SettingsChange;
-import io.cairn.coordinator.state.model.AgentState;
-import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.snapshot.Ack;
 import io.cairn.coordinator.replication.AppliedListener.Applied;
+import io.cairn.coordinator.state.event.CheckpointEvent;
+import io.cairn.coordinator.state.member.Exclusion;
+import io.cairn.coordinator.state.member.MemberDirectory;
+import io.cairn.coordinator.state.member.MemberState;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.rules.Change;
+import io.cairn.coordinator.state.setting.SettingsChange;
+import io.cairn.coordinator.state.timeline.Transitions;
 import io.cairn.process.PrivateText;
 import io.cairn.process.history.HistoryLine;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package io.cairn.coordinator.app;
 
 import io.cairn.admin.answer.ReplicaInfo;
-import io.cairn.coordinator.state.event.MemberEvent;
-import io.cairn.coordinator.state.model.AgentState;
-import io.cairn.coordinator.state.model.AgentStatus;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.cluster.PeerClient;
 import io.cairn.coordinator.leader.agents.AgentLiveness;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.Term;
+import io.cairn.coordinator.state.event.MemberEvent;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.model.AgentStatus;
 import io.cairn.process.Repeated;
 import io.cairn.protocol.FormatLevel;
 import java.time.Duration;

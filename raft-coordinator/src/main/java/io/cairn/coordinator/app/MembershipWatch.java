@@ -2,9 +2,9 @@ package io.cairn.coordinator.app;
 
 import io.cairn.admin.answer.MembershipInfo;
 import io.cairn.admin.answer.ReplicaInfo;
+import io.cairn.coordinator.alarm.Founding;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.cluster.PeerClient;
-import io.cairn.coordinator.alarm.Founding;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.Membership;
 import io.cairn.process.Repeated;

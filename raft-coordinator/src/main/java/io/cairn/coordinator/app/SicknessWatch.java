@@ -1,9 +1,9 @@
 package io.cairn.coordinator.app;
 
 import io.cairn.admin.answer.ReplicaInfo;
+import io.cairn.coordinator.alarm.OwnProbes;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.cluster.PeerClient;
-import io.cairn.coordinator.alarm.OwnProbes;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.sickness.Abdication;
 import io.cairn.coordinator.sickness.Evidence;

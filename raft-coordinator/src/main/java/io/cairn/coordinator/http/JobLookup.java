@@ -2,13 +2,13 @@ package io.cairn.coordinator.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.graph.OperatorNode;
-import io.cairn.coordinator.state.rules.restores.NameHistory;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.rules.restores.NameHistory;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.protocol.CheckpointState;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;

@@ -1,10 +1,10 @@
 package io.cairn.coordinator.inspection;
 
 import com.google.protobuf.ByteString;
-import io.cairn.coordinator.state.value.AgentId;
-import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.replication.NotLeaderException;
+import io.cairn.coordinator.state.value.AgentId;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.process.diagnostics.Diagnostic;
 import java.time.Duration;
 import java.util.HashSet;

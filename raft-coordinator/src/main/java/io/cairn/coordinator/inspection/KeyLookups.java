@@ -1,8 +1,8 @@
 package io.cairn.coordinator.inspection;
 
-import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.replication.NotLeaderException;
+import io.cairn.coordinator.state.value.AgentId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

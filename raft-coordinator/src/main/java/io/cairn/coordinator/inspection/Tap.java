@@ -1,5 +1,6 @@
 package io.cairn.coordinator.inspection;
 
+import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.graph.OperatorNode;
 import io.cairn.coordinator.state.model.AttemptState;
@@ -7,7 +8,6 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Placement;
 import io.cairn.coordinator.state.value.AgentId;
-import io.cairn.coordinator.protocol.value.Attempt;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,11 @@
 package io.cairn.coordinator.leader;
 
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
+import io.cairn.coordinator.protocol.snapshot.TaskProgress;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.graph.OperatorNode;
-import io.cairn.coordinator.state.rules.changes.UpgradeCut;
 import io.cairn.coordinator.state.model.FormerVersion;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
@@ -12,11 +15,8 @@ import io.cairn.coordinator.state.model.RestoreWish;
 import io.cairn.coordinator.state.model.Upgrade;
 import io.cairn.coordinator.state.model.UpgradeRequest;
 import io.cairn.coordinator.state.model.VersionHistory;
+import io.cairn.coordinator.state.rules.changes.UpgradeCut;
 import io.cairn.coordinator.state.value.Field;
-import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
-import io.cairn.coordinator.protocol.snapshot.TaskProgress;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

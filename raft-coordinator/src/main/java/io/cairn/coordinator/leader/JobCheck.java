@@ -1,5 +1,9 @@
 package io.cairn.coordinator.leader;
 
+import io.cairn.coordinator.leader.store.StorePaths;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
+import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.graph.OperatorNode;
 import io.cairn.coordinator.state.model.ClusterState;
@@ -8,10 +12,6 @@ import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.RestoreOrigin;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.leader.store.StorePaths;
-import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
-import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,13 @@
 /**
- * The leader's actions. The leader compares the work that the replicated state calls for with the work that is already running, and starts what is missing.
+ * The leader's actions. The leader compares the work that the replicated state calls for with the
+ * work that is already running, and starts what is missing.
  *
- * <p>It reads the replicated state, proposes events, and uses the blob store. It must not depend on jraft, sockets or HTTP. Correctness does not depend on its timing: every action may run twice, late, or on a coordinator that is no longer the leader.
+ * <p>It reads the replicated state, proposes events, and uses the blob store. It must not depend on
+ * jraft, sockets or HTTP. Correctness does not depend on its timing: every action may run twice,
+ * late, or on a coordinator that is no longer the leader.
  *
- * <p>Each subpackage uses only those listed above it. This package itself holds what the leader keeps in memory for the sessions and the HTTP API.
+ * <p>Each subpackage uses only those listed above it. This package itself holds what the leader
+ * keeps in memory for the sessions and the HTTP API.
  *
  * <pre>
  * agents      what the agents have reported
@@ -15,7 +19,8 @@
  * loop        the thread that plans the actions and runs them
  * </pre>
  *
- * <p>Begin with {@link io.cairn.coordinator.leader.loop.Reconciler}, which plans the actions. Then read {@link io.cairn.coordinator.leader.loop.LeaderLoop}, which runs them.
+ * <p>Begin with {@link io.cairn.coordinator.leader.loop.Reconciler}, which plans the actions. Then
+ * read {@link io.cairn.coordinator.leader.loop.LeaderLoop}, which runs them.
  */
 @NullMarked
 package io.cairn.coordinator.leader;

@@ -1,12 +1,12 @@
 package io.cairn.coordinator.metrics;
 
 import io.cairn.coordinator.state.member.Symptom;
-import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.AgentStatus;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.process.metrics.Metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;

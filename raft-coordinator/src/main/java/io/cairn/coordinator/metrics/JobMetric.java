@@ -1,11 +1,11 @@
 package io.cairn.coordinator.metrics;
 
-import io.cairn.coordinator.state.rules.slots.Slots;
-import io.cairn.coordinator.state.setting.CheckpointSchedule;
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Pace;
-import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.state.rules.slots.Slots;
+import io.cairn.coordinator.state.setting.CheckpointSchedule;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleBiFunction;

@@ -1,8 +1,5 @@
 package io.cairn.coordinator.metrics;
 
-import io.cairn.coordinator.state.event.Event;
-import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.replication.AppliedListener;
 import io.cairn.coordinator.replication.Lateness;
 import io.cairn.coordinator.replication.Leadership;
@@ -10,6 +7,9 @@ import io.cairn.coordinator.replication.LeadershipListener;
 import io.cairn.coordinator.replication.LogTrust;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.Outcome;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;

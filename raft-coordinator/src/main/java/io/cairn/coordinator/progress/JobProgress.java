@@ -1,9 +1,9 @@
 package io.cairn.coordinator.progress;
 
+import io.cairn.coordinator.progress.TaskCounters.Doing;
 import io.cairn.coordinator.state.graph.Edge;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.graph.OperatorNode;
-import io.cairn.coordinator.progress.TaskCounters.Doing;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;

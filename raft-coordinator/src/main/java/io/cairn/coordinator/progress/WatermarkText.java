@@ -1,7 +1,7 @@
 package io.cairn.coordinator.progress;
 
-import io.cairn.coordinator.state.graph.OperatorNode;
 import io.cairn.coordinator.progress.TaskCounters.Time;
+import io.cairn.coordinator.state.graph.OperatorNode;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

@@ -1,12 +1,12 @@
 package io.cairn.coordinator.scaling;
 
 import io.cairn.api.SinceLevel;
+import io.cairn.coordinator.progress.ControlOperator;
+import io.cairn.coordinator.progress.TaskCounters;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.graph.OperatorChains;
 import io.cairn.coordinator.state.graph.OperatorNode;
 import io.cairn.coordinator.state.model.JobLoad;
-import io.cairn.coordinator.progress.ControlOperator;
-import io.cairn.coordinator.progress.TaskCounters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;

@@ -1,17 +1,17 @@
 package io.cairn.coordinator.scaling;
 
+import io.cairn.coordinator.progress.Spans;
 import io.cairn.coordinator.state.graph.JobGraph;
-import io.cairn.coordinator.state.rules.slots.SlotShares;
-import io.cairn.coordinator.state.rules.slots.Slots;
-import io.cairn.coordinator.state.setting.JobSettings;
-import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobLoad;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.ParallelismRange;
 import io.cairn.coordinator.state.model.Scaling;
-import io.cairn.coordinator.progress.Spans;
+import io.cairn.coordinator.state.rules.slots.SlotShares;
+import io.cairn.coordinator.state.rules.slots.Slots;
+import io.cairn.coordinator.state.setting.JobSettings;
+import io.cairn.coordinator.state.setting.Setting;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.state.model.AgentState;
-import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.leader.agents.AgentLiveness;
 import io.cairn.coordinator.replication.election.LeaderWatch.ProbeResult;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.value.AgentId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;

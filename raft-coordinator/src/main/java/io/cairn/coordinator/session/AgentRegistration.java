@@ -1,20 +1,20 @@
 package io.cairn.coordinator.session;
 
+import io.cairn.coordinator.replication.Leadership;
+import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.event.AgentEvent;
 import io.cairn.coordinator.state.event.Event;
-import io.cairn.coordinator.state.setting.SalvageWait;
 import io.cairn.coordinator.state.model.AgentKill;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.AgentStatus;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.setting.SalvageWait;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Incarnation;
 import io.cairn.coordinator.state.value.RuleLevel;
-import io.cairn.coordinator.replication.Leadership;
-import io.cairn.coordinator.replication.ReplicatedState;
-import io.cairn.coordinator.replication.Term;
 import io.cairn.process.tls.PeerName;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.protocol.v1.AgentHello;

@@ -1,6 +1,9 @@
 package io.cairn.coordinator.session;
 
 import io.cairn.api.SinceLevel;
+import io.cairn.coordinator.codec.RecordCodec;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.graph.FailoverRegions;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.AttemptState;
@@ -9,9 +12,6 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Placement;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.codec.RecordCodec;
-import io.cairn.coordinator.protocol.value.Attempt;
-import io.cairn.coordinator.replication.Term;
 import io.cairn.protocol.PackedPlaces;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.JobSpec;

@@ -1,14 +1,14 @@
 package io.cairn.coordinator.session;
 
 import com.google.protobuf.ByteString;
-import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.inspection.ClientQuestions;
 import io.cairn.coordinator.inspection.KeyLookups;
 import io.cairn.coordinator.inspection.TapEntry;
 import io.cairn.coordinator.inspection.Taps;
 import io.cairn.coordinator.leader.LiveProgress;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.protocol.v1.AgentHeartbeat;
 import io.cairn.protocol.v1.ClientQuestion;
 import io.cairn.protocol.v1.DiagnosticQuestion;

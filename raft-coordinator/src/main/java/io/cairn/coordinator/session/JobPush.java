@@ -1,12 +1,12 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.state.rules.slots.Slots;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.protocol.value.Attempt;
-import io.cairn.coordinator.replication.Term;
 import io.cairn.protocol.channel.FramedConnection;
 import io.cairn.protocol.v1.CoordinatorMessage;
 import io.cairn.protocol.v1.Deploy;

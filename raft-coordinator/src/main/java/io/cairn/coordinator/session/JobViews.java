@@ -1,19 +1,19 @@
 package io.cairn.coordinator.session;
 
 import io.cairn.api.SinceLevel;
+import io.cairn.coordinator.leader.CodeChange;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.SavepointInfo;
+import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.graph.RegionAttempts;
-import io.cairn.coordinator.state.setting.JobSettings;
-import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.model.AttemptState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.SavepointName;
 import io.cairn.coordinator.state.model.Upgrade;
+import io.cairn.coordinator.state.setting.JobSettings;
+import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.leader.CodeChange;
-import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.protocol.SavepointInfo;
-import io.cairn.coordinator.replication.Term;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.RegionAttempt;
 import io.cairn.protocol.v1.RunningCheckpoint;

@@ -1,10 +1,10 @@
 package io.cairn.coordinator.session;
 
+import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.Library;
-import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.protocol.v1.HeartbeatReply;
 import io.cairn.protocol.v1.LibrariesInUse;
 import java.util.ArrayDeque;

@@ -1,15 +1,15 @@
 package io.cairn.coordinator.session;
 
+import io.cairn.coordinator.replication.AppliedListener.Applied;
 import io.cairn.coordinator.state.event.AgentEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.HealthEvent;
 import io.cairn.coordinator.state.event.OfJob;
 import io.cairn.coordinator.state.event.OldLogEvent;
-import io.cairn.coordinator.state.rules.Change;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.rules.Change;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.replication.AppliedListener.Applied;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.cairn.coordinator.session;
 
+import io.cairn.coordinator.leader.agents.CodeWarnings;
 import io.cairn.coordinator.state.model.AgentKill;
 import io.cairn.coordinator.state.model.Placement;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.leader.agents.CodeWarnings;
 import io.cairn.process.PrivateText;
 import io.cairn.protocol.v1.CodeWarning;
 import io.cairn.protocol.v1.ProcessEnd;

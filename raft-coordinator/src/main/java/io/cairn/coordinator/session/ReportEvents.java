@@ -2,14 +2,14 @@ package io.cairn.coordinator.session;
 
 import com.google.protobuf.ByteString;
 import io.cairn.api.SinceLevel;
+import io.cairn.coordinator.codec.AckRunCodec;
+import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.state.event.Batch;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.setting.SalvageWait;
 import io.cairn.coordinator.state.value.TaskPhase;
-import io.cairn.coordinator.codec.AckRunCodec;
-import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.process.PrivateText;
 import io.cairn.protocol.v1.AgentReport;
 import io.cairn.protocol.v1.CheckpointComplete;

@@ -1,13 +1,13 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.state.event.AgentEvent;
-import io.cairn.coordinator.state.event.Event;
-import io.cairn.coordinator.state.setting.SalvageWait;
-import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.leader.agents.AgentTroubles;
 import io.cairn.coordinator.replication.CommandRejectedException;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
+import io.cairn.coordinator.state.event.AgentEvent;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.model.Outcome;
+import io.cairn.coordinator.state.setting.SalvageWait;
 import io.cairn.process.Futures;
 import io.cairn.protocol.v1.AgentMessage;
 import io.cairn.protocol.v1.AgentReport;

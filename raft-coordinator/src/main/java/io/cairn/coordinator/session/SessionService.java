@@ -1,6 +1,5 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.agents.AgentLiveness;
 import io.cairn.coordinator.replication.AppliedListener;
@@ -10,6 +9,7 @@ import io.cairn.coordinator.replication.LeadershipListener;
 import io.cairn.coordinator.replication.Membership;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
+import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.process.tls.PeerName;
 import io.cairn.protocol.channel.ConnectionHandler;
 import io.cairn.protocol.channel.FramedConnection;

@@ -1,5 +1,12 @@
 package io.cairn.coordinator.session;
 
+import io.cairn.coordinator.leader.LiveProgress;
+import io.cairn.coordinator.leader.agents.AgentKills;
+import io.cairn.coordinator.leader.agents.AgentLiveness;
+import io.cairn.coordinator.leader.placement.CopyBoard;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.AgentStatus;
 import io.cairn.coordinator.state.model.ClusterState;
@@ -7,13 +14,6 @@ import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Incarnation;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.leader.placement.CopyBoard;
-import io.cairn.coordinator.leader.LiveProgress;
-import io.cairn.coordinator.leader.agents.AgentKills;
-import io.cairn.coordinator.leader.agents.AgentLiveness;
-import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.replication.ReplicatedState;
-import io.cairn.coordinator.replication.Term;
 import io.cairn.process.tls.PeerName;
 import io.cairn.protocol.channel.Complaints;
 import io.cairn.protocol.channel.FramedConnection;

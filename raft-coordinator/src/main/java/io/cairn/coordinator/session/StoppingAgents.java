@@ -1,11 +1,11 @@
 package io.cairn.coordinator.session;
 
 import io.cairn.api.SinceLevel;
-import io.cairn.coordinator.state.model.JobChange;
-import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobChange;
 import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.value.AgentId;
 
 /**

@@ -1,15 +1,15 @@
 package io.cairn.coordinator.sickness;
 
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.failure.Failure;
 import io.cairn.coordinator.state.member.Exclusion;
-import io.cairn.coordinator.state.rules.slots.Slots;
-import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.rules.slots.Slots;
+import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.AgentId;
-import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.storage.blob.StoreTrouble;
 import java.util.ArrayList;
 import java.util.List;

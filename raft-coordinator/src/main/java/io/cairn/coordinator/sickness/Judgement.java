@@ -1,9 +1,9 @@
 package io.cairn.coordinator.sickness;
 
-import io.cairn.coordinator.state.member.Exclusion;
-import io.cairn.coordinator.state.member.Symptom;
 import io.cairn.coordinator.sickness.Evidence.Member;
 import io.cairn.coordinator.sickness.Finding.Grade;
+import io.cairn.coordinator.state.member.Exclusion;
+import io.cairn.coordinator.state.member.Symptom;
 import io.cairn.process.ShortLine;
 import io.cairn.process.health.Reading;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package io.cairn.coordinator.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.coordinator.state.event.MemberEvent;
-import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.codec.SnapshotCodec;
 import io.cairn.coordinator.metrics.JobMeters;
+import io.cairn.coordinator.state.event.MemberEvent;
+import io.cairn.coordinator.state.model.ClusterState;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.coordinator.admin.views.Reads;
-import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.cluster.Forwarding;
 import io.cairn.coordinator.cluster.LeaderRoute;
@@ -18,6 +17,7 @@ import io.cairn.coordinator.leader.placement.Standby;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.CurrentMembership;
 import io.cairn.coordinator.replication.Membership;
+import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.process.HostPort;
 import java.util.List;
 import java.util.Map;

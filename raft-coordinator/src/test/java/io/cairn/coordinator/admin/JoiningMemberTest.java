@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.leader.store.OrphanSweep;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.CurrentMembership;
 import io.cairn.coordinator.replication.InMemoryReplicatedState;
 import io.cairn.coordinator.replication.Membership;
+import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.process.HostPort;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.cairn.coordinator.admin;
 
-import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.inspection.KeyLookups;
 import io.cairn.coordinator.inspection.TapEntry;
+import io.cairn.coordinator.state.value.AgentId;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -2,13 +2,13 @@ package io.cairn.coordinator.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.cairn.coordinator.leader.placement.JobCopies;
+import io.cairn.coordinator.leader.placement.Standby;
 import io.cairn.coordinator.state.event.AgentEvent;
 import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.state.setting.SalvageWait;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.leader.placement.JobCopies;
-import io.cairn.coordinator.leader.placement.Standby;
 import io.cairn.protocol.FormatLevel;
 import java.util.ArrayList;
 import java.util.List;

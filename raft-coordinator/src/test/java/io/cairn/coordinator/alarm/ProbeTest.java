@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.cairn.admin.answer.ReplicaInfo;
-import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.leader.Scenario;
 import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.process.health.Reading;
 import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.BlobStore;

@@ -2,6 +2,9 @@ package io.cairn.coordinator.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.replication.AppliedListener.Applied;
+import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.StateMachine;
 import io.cairn.coordinator.state.Step;
 import io.cairn.coordinator.state.Walk;
@@ -9,9 +12,6 @@ import io.cairn.coordinator.state.event.Batch;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.replication.AppliedListener.Applied;
-import io.cairn.coordinator.replication.Term;
 import io.cairn.process.history.HistoryLine;
 import java.util.ArrayList;
 import java.util.Arrays;

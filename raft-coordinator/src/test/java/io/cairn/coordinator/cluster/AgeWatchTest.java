@@ -3,6 +3,8 @@ package io.cairn.coordinator.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.coordinator.alarm.StateAlarms;
+import io.cairn.coordinator.replication.AppliedListener.Applied;
+import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.Samples;
 import io.cairn.coordinator.state.Scenario;
 import io.cairn.coordinator.state.StateMachine;
@@ -11,8 +13,6 @@ import io.cairn.coordinator.state.event.Batch;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.replication.AppliedListener.Applied;
-import io.cairn.coordinator.replication.Term;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.process.diagnostics.Diagnostic;
 import java.time.Duration;
 import java.util.Map;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.setting.JobSettings;
 import io.cairn.coordinator.state.setting.Setting;
-import io.cairn.coordinator.protocol.CheckpointKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

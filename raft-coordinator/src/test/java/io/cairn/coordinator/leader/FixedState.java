@@ -1,13 +1,13 @@
 package io.cairn.coordinator.leader;
 
-import io.cairn.coordinator.state.event.Event;
-import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.replication.AppliedListener;
 import io.cairn.coordinator.replication.Leadership;
 import io.cairn.coordinator.replication.LeadershipListener;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -3,15 +3,15 @@ package io.cairn.coordinator.leader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.AgentEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
-import io.cairn.coordinator.state.setting.SalvageWait;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.setting.SalvageWait;
 import io.cairn.coordinator.state.value.TaskPhase;
-import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -3,14 +3,14 @@ package io.cairn.coordinator.leader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.Samples;
 import io.cairn.coordinator.state.event.AgentEvent;
 import io.cairn.coordinator.state.event.JobEvent;
-import io.cairn.coordinator.state.setting.SalvageWait;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.setting.SalvageWait;
 import io.cairn.coordinator.state.value.TaskPhase;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,15 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.state.Samples;
 import io.cairn.coordinator.state.SeveralJobs;
 import io.cairn.coordinator.state.event.Asked;
 import io.cairn.coordinator.state.event.Event;
-import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.AgentStatus;
 import io.cairn.coordinator.state.model.JobSpec;
-import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.state.setting.Setting;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

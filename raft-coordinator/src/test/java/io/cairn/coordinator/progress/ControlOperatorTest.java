@@ -3,12 +3,12 @@ package io.cairn.coordinator.progress;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.admin.answer.JobFlow;
+import io.cairn.coordinator.progress.TaskCounters.Time;
 import io.cairn.coordinator.state.graph.Edge;
 import io.cairn.coordinator.state.graph.Edge.Partitioning;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.graph.OperatorNode;
 import io.cairn.coordinator.state.graph.OperatorNode.Kind;
-import io.cairn.coordinator.progress.TaskCounters.Time;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,8 @@ package io.cairn.coordinator.progress;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.cairn.coordinator.codec.SnapshotCodec;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.Samples;
 import io.cairn.coordinator.state.SeveralJobs;
 import io.cairn.coordinator.state.event.Event;
@@ -10,8 +12,6 @@ import io.cairn.coordinator.state.failure.Failure;
 import io.cairn.coordinator.state.failure.FailureHistory;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.value.TaskPhase;
-import io.cairn.coordinator.codec.SnapshotCodec;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.util.List;

@@ -2,15 +2,15 @@ package io.cairn.coordinator.progress;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.cairn.coordinator.progress.TaskCounters.Doing;
+import io.cairn.coordinator.progress.TaskCounters.Input;
+import io.cairn.coordinator.progress.TaskCounters.Still;
 import io.cairn.coordinator.state.graph.Edge;
 import io.cairn.coordinator.state.graph.Edge.Partitioning;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.graph.OperatorNode;
 import io.cairn.coordinator.state.graph.OperatorNode.Kind;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.progress.TaskCounters.Doing;
-import io.cairn.coordinator.progress.TaskCounters.Input;
-import io.cairn.coordinator.progress.TaskCounters.Still;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;

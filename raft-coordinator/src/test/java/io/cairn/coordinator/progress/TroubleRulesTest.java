@@ -2,18 +2,18 @@ package io.cairn.coordinator.progress;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.coordinator.state.graph.Edge;
-import io.cairn.coordinator.state.graph.Edge.Partitioning;
-import io.cairn.coordinator.state.graph.JobGraph;
-import io.cairn.coordinator.state.graph.OperatorNode;
-import io.cairn.coordinator.state.graph.OperatorNode.Kind;
-import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.progress.TaskCounters.Input;
 import io.cairn.coordinator.progress.TaskCounters.Still;
 import io.cairn.coordinator.progress.TaskCounters.Time;
 import io.cairn.coordinator.progress.TaskHealth.Delivery;
 import io.cairn.coordinator.progress.TaskHealth.InputTrouble;
 import io.cairn.coordinator.progress.TaskHealth.Tally;
+import io.cairn.coordinator.state.graph.Edge;
+import io.cairn.coordinator.state.graph.Edge.Partitioning;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.graph.OperatorNode;
+import io.cairn.coordinator.state.graph.OperatorNode.Kind;
+import io.cairn.coordinator.state.value.JobId;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;

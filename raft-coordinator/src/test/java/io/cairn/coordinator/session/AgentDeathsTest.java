@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.leader.agents.AgentLiveness;
+import io.cairn.coordinator.replication.election.LeaderWatch.ProbeResult;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.AgentStatus;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Incarnation;
-import io.cairn.coordinator.leader.agents.AgentLiveness;
-import io.cairn.coordinator.replication.election.LeaderWatch.ProbeResult;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;

@@ -3,14 +3,14 @@ package io.cairn.coordinator.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.state.event.MemberEvent;
-import io.cairn.coordinator.state.model.AgentState;
-import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.agents.AgentLiveness;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.InMemoryReplicatedState;
 import io.cairn.coordinator.replication.Membership;
+import io.cairn.coordinator.state.event.MemberEvent;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.process.HostPort;
 import io.cairn.protocol.channel.ConnectionHandler;
 import io.cairn.protocol.v1.AgentHeartbeat;

@@ -3,12 +3,12 @@ package io.cairn.coordinator.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.state.model.JobStatus;
-import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.inspection.KeyLookups;
 import io.cairn.coordinator.inspection.TapRequest;
 import io.cairn.coordinator.inspection.Taps;
 import io.cairn.coordinator.leader.Scenario;
+import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.protocol.v1.AgentHeartbeat;
 import io.cairn.protocol.v1.AgentMessage;
 import io.cairn.protocol.v1.HeartbeatReply;

@@ -2,11 +2,11 @@ package io.cairn.coordinator.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.Samples;
 import io.cairn.coordinator.state.Scenario;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.value.TaskPhase;
-import io.cairn.coordinator.replication.Term;
 import io.cairn.protocol.v1.CoordinatorMessage;
 import java.util.List;
 import java.util.Set;

@@ -2,14 +2,14 @@ package io.cairn.coordinator.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.coordinator.state.event.JobEvent;
-import io.cairn.coordinator.state.event.MemberEvent;
-import io.cairn.coordinator.state.setting.JobSettings;
-import io.cairn.coordinator.state.setting.Setting;
-import io.cairn.coordinator.state.model.JobStatus;
-import io.cairn.coordinator.state.model.Library;
 import io.cairn.coordinator.leader.Scenario;
 import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.event.MemberEvent;
+import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.model.Library;
+import io.cairn.coordinator.state.setting.JobSettings;
+import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.protocol.v1.Follow;
 import io.cairn.protocol.v1.HeartbeatReply;

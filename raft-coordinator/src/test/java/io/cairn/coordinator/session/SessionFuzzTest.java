@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.cairn.coordinator.state.event.JobEvent;
-import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.Scenario;
 import io.cairn.coordinator.leader.agents.AgentLiveness;
@@ -14,6 +12,8 @@ import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.InMemoryReplicatedState;
 import io.cairn.coordinator.replication.Membership;
 import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.process.HostPort;
 import io.cairn.protocol.channel.ConnectionHandler;
 import io.cairn.protocol.v1.AgentHello;

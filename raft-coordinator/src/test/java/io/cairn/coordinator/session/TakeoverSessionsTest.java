@@ -3,10 +3,10 @@ package io.cairn.coordinator.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.state.event.MemberEvent;
-import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.leader.Scenario;
 import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.state.event.MemberEvent;
+import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.protocol.v1.AgentHeartbeat;
 import io.cairn.protocol.v1.AgentMessage;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.Samples;
 import io.cairn.coordinator.state.Scenario;
 import io.cairn.coordinator.state.event.JobEvent;
@@ -12,8 +14,6 @@ import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.TaskPhase;
-import io.cairn.coordinator.protocol.value.CheckpointId;
-import io.cairn.coordinator.replication.Term;
 import io.cairn.protocol.v1.Deploy;
 import java.util.List;
 import org.junit.jupiter.api.Test;

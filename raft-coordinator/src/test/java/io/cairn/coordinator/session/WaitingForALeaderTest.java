@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.InMemoryReplicatedState;
 import io.cairn.coordinator.replication.Membership;
+import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.process.HostPort;
 import io.cairn.protocol.channel.ConnectionHandler;
 import io.cairn.protocol.v1.AgentHello;

@@ -2,9 +2,9 @@ package io.cairn.coordinator.sickness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.coordinator.state.member.Symptom;
 import io.cairn.coordinator.leader.Scenario;
 import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.state.member.Symptom;
 import io.cairn.process.health.Reading;
 import java.util.ArrayList;
 import java.util.List;

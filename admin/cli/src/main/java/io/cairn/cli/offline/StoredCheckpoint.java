@@ -1,13 +1,13 @@
 package io.cairn.cli.offline;
 
 import io.cairn.agent.runtime.OfflineJob;
-import io.cairn.coordinator.state.graph.JobGraph;
-import io.cairn.coordinator.state.graph.OperatorNode;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.codec.StoredMetadata;
 import io.cairn.coordinator.leader.store.StorePaths;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.graph.OperatorNode;
 import io.cairn.statereader.StoredOperator;
 import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobStore;

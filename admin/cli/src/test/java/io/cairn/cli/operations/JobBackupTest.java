@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.cairn.cli.offline.Publication;
 import io.cairn.cli.offline.StoredCheckpoint;
-import io.cairn.coordinator.state.model.Library;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.codec.StoredMetadata;
+import io.cairn.coordinator.state.model.Library;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;

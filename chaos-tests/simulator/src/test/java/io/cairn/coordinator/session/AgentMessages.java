@@ -1,8 +1,8 @@
 package io.cairn.coordinator.session;
 
+import io.cairn.coordinator.leader.SteppedLeader;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.leader.SteppedLeader;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.JobView;
 import java.util.Optional;

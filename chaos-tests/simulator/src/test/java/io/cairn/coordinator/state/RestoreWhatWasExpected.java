@@ -1,10 +1,10 @@
 package io.cairn.coordinator.state;
 
 import io.cairn.coordinator.state.event.JobEvent;
-import io.cairn.coordinator.state.rules.Verdict;
 import io.cairn.coordinator.state.model.AttemptState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Outcome;
+import io.cairn.coordinator.state.rules.Verdict;
 import net.bytebuddy.asm.Advice;
 
 /** A bug to plant: an attempt restores what its leader thought to be the newest checkpoint. */

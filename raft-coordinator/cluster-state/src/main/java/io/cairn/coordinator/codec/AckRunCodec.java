@@ -1,9 +1,6 @@
 package io.cairn.coordinator.codec;
 
 import com.google.protobuf.ByteString;
-import io.cairn.coordinator.state.event.CheckpointEvent;
-import io.cairn.coordinator.state.graph.JobGraph;
-import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.protocol.snapshot.Ack;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
@@ -11,6 +8,9 @@ import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.protocol.value.InlineBytes;
+import io.cairn.coordinator.state.event.CheckpointEvent;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.protocol.StatsColumns;
 import io.cairn.protocol.v1.AckRun;
 import java.io.IOException;

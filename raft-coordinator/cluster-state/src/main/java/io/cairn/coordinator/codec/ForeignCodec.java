@@ -1,12 +1,12 @@
 package io.cairn.coordinator.codec;
 
+import io.cairn.coordinator.protocol.snapshot.Ack;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
+import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.member.CounterFloors;
 import io.cairn.coordinator.state.model.ForeignCheckpoint;
 import io.cairn.coordinator.state.value.Field;
-import io.cairn.coordinator.protocol.snapshot.Ack;
-import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
-import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,11 +1,5 @@
 package io.cairn.coordinator.codec;
 
-import io.cairn.coordinator.state.graph.RegionAttempts;
-import io.cairn.coordinator.state.model.AttemptState;
-import io.cairn.coordinator.state.model.AttemptStateEdit;
-import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.state.model.JobStateEdit;
-import io.cairn.coordinator.state.value.AttemptTask;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.JobCheckpoints;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
@@ -13,6 +7,12 @@ import io.cairn.coordinator.protocol.snapshot.SegmentSet;
 import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import io.cairn.coordinator.protocol.snapshot.TaskRows;
 import io.cairn.coordinator.protocol.value.HashedMap;
+import io.cairn.coordinator.state.graph.RegionAttempts;
+import io.cairn.coordinator.state.model.AttemptState;
+import io.cairn.coordinator.state.model.AttemptStateEdit;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.JobStateEdit;
+import io.cairn.coordinator.state.value.AttemptTask;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,15 +1,15 @@
 package io.cairn.coordinator.codec;
 
-import io.cairn.coordinator.state.setting.JobSettings;
-import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.model.JobSpec;
-import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.state.model.RequestContext;
-import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
 import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobSpec;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.RequestContext;
+import io.cairn.coordinator.state.setting.JobSettings;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.encoding.format.NewerFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,12 +1,5 @@
 package io.cairn.coordinator.codec;
 
-import io.cairn.coordinator.state.member.CounterFloors;
-import io.cairn.coordinator.state.setting.JobSettings;
-import io.cairn.coordinator.state.model.RequestContext;
-import io.cairn.coordinator.state.value.Field;
-import io.cairn.coordinator.state.value.NotStored;
-import io.cairn.coordinator.state.value.Reserved;
-import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.AbortReason;
 import io.cairn.coordinator.protocol.CheckpointKind;
@@ -26,6 +19,13 @@ import io.cairn.coordinator.protocol.snapshot.TaskRows;
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.protocol.value.InlineBytes;
+import io.cairn.coordinator.state.member.CounterFloors;
+import io.cairn.coordinator.state.model.RequestContext;
+import io.cairn.coordinator.state.setting.JobSettings;
+import io.cairn.coordinator.state.value.Field;
+import io.cairn.coordinator.state.value.NotStored;
+import io.cairn.coordinator.state.value.Reserved;
+import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.protocol.FormatLevel;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,8 @@
 package io.cairn.coordinator.codec;
 
+import io.cairn.coordinator.protocol.snapshot.Ack;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
+import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.setting.CheckpointSchedule;
@@ -8,9 +11,6 @@ import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.Pools;
 import io.cairn.coordinator.state.value.RuleLevel;
-import io.cairn.coordinator.protocol.snapshot.Ack;
-import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
-import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
 import io.cairn.protocol.FormatLevel;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.RecordComponent;

@@ -1,12 +1,11 @@
 package io.cairn.coordinator.codec;
 
+import io.cairn.coordinator.protocol.value.HashedMap;
 import io.cairn.coordinator.state.member.LeaderChange;
 import io.cairn.coordinator.state.member.MemberChange;
 import io.cairn.coordinator.state.member.MemberDirectory;
 import io.cairn.coordinator.state.member.MemberState;
 import io.cairn.coordinator.state.member.RemovedMember;
-import io.cairn.coordinator.state.setting.SettingsChange;
-import io.cairn.coordinator.state.setting.SettingsHistory;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.ClusterLimits;
 import io.cairn.coordinator.state.model.ClusterState;
@@ -16,9 +15,10 @@ import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.RequestLog;
 import io.cairn.coordinator.state.model.Timeline;
 import io.cairn.coordinator.state.model.TimelineEntry;
+import io.cairn.coordinator.state.setting.SettingsChange;
+import io.cairn.coordinator.state.setting.SettingsHistory;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.protocol.value.HashedMap;
 import io.cairn.encoding.format.NewerFormat;
 import io.cairn.encoding.format.NewerFormatException;
 import io.cairn.protocol.FormatLevel;

@@ -1,12 +1,12 @@
 package io.cairn.coordinator.codec;
 
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.state.member.MemberDirectory;
 import io.cairn.coordinator.state.model.AttemptState;
 import io.cairn.coordinator.state.model.ClusterLimits;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.protocol.FormatLevel;
 import java.io.IOException;
 import java.io.OutputStream;

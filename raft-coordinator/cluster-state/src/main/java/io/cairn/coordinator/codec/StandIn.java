@@ -1,8 +1,5 @@
 package io.cairn.coordinator.codec;
 
-import io.cairn.coordinator.state.graph.RegionAttempts;
-import io.cairn.coordinator.state.model.ForeignCheckpoint;
-import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.codec.ProtocolRecords.Cause;
 import io.cairn.coordinator.codec.ProtocolRecords.Checkpoint;
 import io.cairn.coordinator.codec.ProtocolRecords.Handle;
@@ -20,6 +17,9 @@ import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
 import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.state.graph.RegionAttempts;
+import io.cairn.coordinator.state.model.ForeignCheckpoint;
+import io.cairn.coordinator.state.value.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.cairn.coordinator.codec;
 
-import io.cairn.coordinator.state.model.JobSpec;
-import io.cairn.coordinator.state.value.Field;
-import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.model.JobSpec;
+import io.cairn.coordinator.state.value.Field;
+import io.cairn.coordinator.state.value.JobId;
 import java.util.List;
 
 /**

@@ -1,12 +1,12 @@
 package io.cairn.coordinator.codec;
 
-import io.cairn.coordinator.state.event.CheckpointEvent;
-import io.cairn.coordinator.state.setting.JobSettings;
-import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.protocol.snapshot.SegmentSet;
 import io.cairn.coordinator.protocol.value.Coded;
 import io.cairn.coordinator.protocol.value.InlineBytes;
+import io.cairn.coordinator.state.event.CheckpointEvent;
+import io.cairn.coordinator.state.setting.JobSettings;
+import io.cairn.coordinator.state.value.Field;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;

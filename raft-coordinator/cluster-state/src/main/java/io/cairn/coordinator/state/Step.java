@@ -1,8 +1,8 @@
 package io.cairn.coordinator.state;
 
-import io.cairn.coordinator.state.rules.Change;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.Outcome;
+import io.cairn.coordinator.state.rules.Change;
 import java.util.List;
 
 /**

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.state.Samples;
 import io.cairn.coordinator.state.Scenario;
 import io.cairn.coordinator.state.StateMachine;
@@ -11,8 +13,6 @@ import io.cairn.coordinator.state.Step;
 import io.cairn.coordinator.state.event.Batch;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobSpec;
-import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;

@@ -2,6 +2,7 @@ package io.cairn.coordinator.codec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.state.Samples;
 import io.cairn.coordinator.state.StateMachine;
 import io.cairn.coordinator.state.event.Batch;
@@ -11,15 +12,14 @@ import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.state.member.Exclusion;
 import io.cairn.coordinator.state.member.Symptom;
-import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Incarnation;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.RuleLevel;
-import io.cairn.coordinator.protocol.value.Attempt;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,8 @@ package io.cairn.coordinator.codec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
 import io.cairn.coordinator.state.StateMachine;
 import io.cairn.coordinator.state.event.Batch;
 import io.cairn.coordinator.state.event.CheckpointEvent;
@@ -10,8 +12,6 @@ import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -42,7 +42,8 @@ final class ProtocDecoder {
       FileDescriptorSet set = FileDescriptorSet.parseFrom(Files.readAllBytes(DESCRIPTOR));
       return FileDescriptor.buildFrom(set.getFile(0), new FileDescriptor[0]);
     } catch (IOException | DescriptorValidationException e) {
-      throw new IllegalStateException("run: mvn -pl raft-coordinator/cluster-state -am generate-test-sources", e);
+      throw new IllegalStateException(
+          "run: mvn -pl raft-coordinator/cluster-state -am generate-test-sources", e);
     }
   }
 

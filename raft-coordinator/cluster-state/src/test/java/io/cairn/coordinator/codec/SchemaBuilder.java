@@ -1,6 +1,11 @@
 package io.cairn.coordinator.codec;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.cairn.coordinator.codec.Schema.Level;
+import io.cairn.coordinator.codec.Schema.Member;
+import io.cairn.coordinator.codec.Schema.Shape;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.value.Coded;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.setting.JobSettings;
@@ -9,11 +14,6 @@ import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.NotStored;
 import io.cairn.coordinator.state.value.Reserved;
 import io.cairn.coordinator.state.value.RuleLevel;
-import io.cairn.coordinator.codec.Schema.Level;
-import io.cairn.coordinator.codec.Schema.Member;
-import io.cairn.coordinator.codec.Schema.Shape;
-import io.cairn.coordinator.protocol.snapshot.SegmentPath;
-import io.cairn.coordinator.protocol.value.Coded;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.protocol.v1.AckRun;
 import java.lang.reflect.ParameterizedType;

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.AgentEvent;
 import io.cairn.coordinator.state.event.Event;
-import io.cairn.coordinator.state.setting.SalvageWait;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.AgentStatus;
 import io.cairn.coordinator.state.model.AttemptState;
@@ -15,12 +17,10 @@ import io.cairn.coordinator.state.model.AttemptStatus;
 import io.cairn.coordinator.state.model.Drain;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.setting.SalvageWait;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Incarnation;
 import io.cairn.coordinator.state.value.TaskPhase;
-import io.cairn.coordinator.protocol.AbortReason;
-import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import org.junit.jupiter.api.Test;
 
 /** Job 1 runs on a1, which is to be drained; a2 has room. */

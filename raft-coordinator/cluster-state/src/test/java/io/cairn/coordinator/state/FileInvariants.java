@@ -2,10 +2,10 @@ package io.cairn.coordinator.state;
 
 import static io.cairn.coordinator.state.Invariants.require;
 
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -2,14 +2,14 @@ package io.cairn.coordinator.state;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.cairn.coordinator.codec.LogCodec;
+import io.cairn.coordinator.codec.MetadataCodec;
+import io.cairn.coordinator.codec.SnapshotCodec;
 import io.cairn.coordinator.state.event.Batch;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.Outcome;
-import io.cairn.coordinator.codec.LogCodec;
-import io.cairn.coordinator.codec.MetadataCodec;
-import io.cairn.coordinator.codec.SnapshotCodec;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

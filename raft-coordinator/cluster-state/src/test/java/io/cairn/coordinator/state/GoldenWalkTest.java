@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.state.GoldenWalk.Mark;
 import io.cairn.coordinator.codec.LogCodec;
+import io.cairn.coordinator.state.GoldenWalk.Mark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package io.cairn.coordinator.state;
 import static io.cairn.coordinator.state.Invariants.require;
 import static io.cairn.coordinator.state.Invariants.same;
 
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.History;
 import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.protocol.CheckpointState;
 
 /** History is bounded, and from the third format level on each job keeps its newest ones. */
 final class HistoryInvariants {

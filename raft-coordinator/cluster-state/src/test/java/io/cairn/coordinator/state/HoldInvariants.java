@@ -1,9 +1,9 @@
 package io.cairn.coordinator.state;
 
-import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.JobStatus;
 
 /** When a job may restore something older than what it has completed. */
 final class HoldInvariants {

@@ -6,17 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.JobEvent;
-import io.cairn.coordinator.state.rules.attempts.HoldRules;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.state.model.StopMode;
+import io.cairn.coordinator.state.rules.attempts.HoldRules;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.TaskPhase;
-import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.protocol.CheckpointStatus;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import org.junit.jupiter.api.Test;
 
 /** A checkpoint that cannot be restored, by example; job 1 has three tasks, the last one a sink. */

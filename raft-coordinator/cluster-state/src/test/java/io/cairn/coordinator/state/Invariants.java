@@ -1,10 +1,10 @@
 package io.cairn.coordinator.state;
 
+import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.state.event.AgentEvent;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
-import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.AgentStatus;
 import io.cairn.coordinator.state.model.AttemptState;
@@ -13,8 +13,8 @@ import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.protocol.CheckpointKind;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

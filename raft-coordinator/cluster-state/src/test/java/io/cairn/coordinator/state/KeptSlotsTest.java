@@ -3,15 +3,15 @@ package io.cairn.coordinator.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.VersionEvent;
-import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.model.JobScale;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.UpgradeStatus;
-import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.state.rules.slots.Slots;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.codec.SnapshotCodec;
 import io.cairn.coordinator.state.event.Batch;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.MemberEvent;
@@ -15,7 +16,6 @@ import io.cairn.coordinator.state.member.MemberDirectory;
 import io.cairn.coordinator.state.member.MemberState;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.Outcome;
-import io.cairn.coordinator.codec.SnapshotCodec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

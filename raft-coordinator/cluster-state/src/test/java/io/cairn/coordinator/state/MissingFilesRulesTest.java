@@ -4,15 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.protocol.AbortReason;
-import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.protocol.snapshot.SegmentPath;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,14 +2,14 @@ package io.cairn.coordinator.state;
 
 import static io.cairn.coordinator.state.Invariants.require;
 
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.OldLogEvent;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.OldLog;
-import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.protocol.CheckpointStatus;
 
 /**
  * What must hold while a cluster recovers from an old log. The recovery replaces what the log knew

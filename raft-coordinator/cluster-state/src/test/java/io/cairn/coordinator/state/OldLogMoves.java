@@ -1,5 +1,13 @@
 package io.cairn.coordinator.state;
 
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.snapshot.Ack;
+import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
@@ -11,14 +19,6 @@ import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.OldLog;
 import io.cairn.coordinator.state.model.StopMode;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.protocol.snapshot.Ack;
-import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
-import io.cairn.coordinator.protocol.snapshot.SegmentPath;
-import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
-import io.cairn.coordinator.protocol.value.Attempt;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

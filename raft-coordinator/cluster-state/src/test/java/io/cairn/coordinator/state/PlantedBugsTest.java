@@ -3,12 +3,6 @@ package io.cairn.coordinator.state;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.state.event.AgentEvent;
-import io.cairn.coordinator.state.event.Batch;
-import io.cairn.coordinator.state.event.CheckpointEvent;
-import io.cairn.coordinator.state.event.Event;
-import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.CheckpointStatus;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
@@ -19,6 +13,12 @@ import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import io.cairn.coordinator.protocol.snapshot.TaskRows;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.protocol.value.HashedMap;
+import io.cairn.coordinator.state.event.AgentEvent;
+import io.cairn.coordinator.state.event.Batch;
+import io.cairn.coordinator.state.event.CheckpointEvent;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
-import io.cairn.coordinator.state.setting.CheckpointSchedule;
-import io.cairn.coordinator.state.setting.Setting;
-import io.cairn.coordinator.state.setting.SettingsHistory;
 import io.cairn.coordinator.state.model.AttemptState;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.setting.CheckpointSchedule;
+import io.cairn.coordinator.state.setting.Setting;
+import io.cairn.coordinator.state.setting.SettingsHistory;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;

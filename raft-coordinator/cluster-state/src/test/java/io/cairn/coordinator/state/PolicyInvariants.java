@@ -2,20 +2,20 @@ package io.cairn.coordinator.state;
 
 import static io.cairn.coordinator.state.Invariants.require;
 
-import io.cairn.coordinator.state.event.CheckpointEvent;
-import io.cairn.coordinator.state.event.Event;
-import io.cairn.coordinator.state.event.JobEvent;
-import io.cairn.coordinator.state.setting.CheckpointSchedule;
-import io.cairn.coordinator.state.setting.Setting;
-import io.cairn.coordinator.state.model.AttemptState;
-import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.state.value.TaskPhase;
 import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.AbortReason;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.CheckpointStatus;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.event.CheckpointEvent;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.model.AttemptState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.setting.CheckpointSchedule;
+import io.cairn.coordinator.state.setting.Setting;
+import io.cairn.coordinator.state.value.TaskPhase;
 import org.jspecify.annotations.Nullable;
 
 /**

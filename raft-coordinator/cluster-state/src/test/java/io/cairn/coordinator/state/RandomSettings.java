@@ -1,11 +1,11 @@
 package io.cairn.coordinator.state;
 
+import io.cairn.coordinator.protocol.value.Coded;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.setting.JobSettings;
 import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.protocol.value.Coded;
 import java.util.Random;
 import java.util.TreeMap;
 

@@ -2,13 +2,13 @@ package io.cairn.coordinator.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.snapshot.Ack;
 import io.cairn.coordinator.state.event.Batch;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.Outcome;
-import io.cairn.coordinator.protocol.CheckpointStatus;
-import io.cairn.coordinator.protocol.snapshot.Ack;
 import io.cairn.protocol.FormatLevel;
 import java.util.ArrayList;
 import java.util.List;

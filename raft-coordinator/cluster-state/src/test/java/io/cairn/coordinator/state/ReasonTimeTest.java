@@ -2,11 +2,11 @@ package io.cairn.coordinator.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.value.TaskPhase;
-import io.cairn.coordinator.protocol.CheckpointKind;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 

@@ -2,11 +2,11 @@ package io.cairn.coordinator.state;
 
 import static io.cairn.coordinator.state.Invariants.require;
 
+import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.state.graph.FailoverRegions;
 import io.cairn.coordinator.state.model.AttemptState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.value.AttemptTask;
-import io.cairn.coordinator.protocol.value.Attempt;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,11 +2,11 @@ package io.cairn.coordinator.state;
 
 import static io.cairn.coordinator.state.Invariants.require;
 
-import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.snapshot.SnapshotPhase;
 import io.cairn.coordinator.protocol.snapshot.TaskProgress;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.JobStatus;
 import org.jspecify.annotations.Nullable;
 
 /** What must hold of a job that waits for a checkpoint to be salvaged, knowing only states. */

@@ -3,12 +3,12 @@ package io.cairn.coordinator.state;
 import static io.cairn.coordinator.state.Invariants.require;
 import static io.cairn.coordinator.state.Invariants.same;
 
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.model.AttemptState;
 import io.cairn.coordinator.state.model.AttemptStatus;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
-import io.cairn.coordinator.protocol.CheckpointState;
 import org.jspecify.annotations.Nullable;
 
 /** A graph changes only while nothing runs, and each checkpoint keeps the one it was taken with. */

@@ -1,12 +1,12 @@
 package io.cairn.coordinator.state;
 
+import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.RestoreWish;
-import io.cairn.coordinator.protocol.CheckpointKind;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;

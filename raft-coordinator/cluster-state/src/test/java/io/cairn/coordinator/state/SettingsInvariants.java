@@ -5,14 +5,14 @@ import static io.cairn.coordinator.state.Invariants.same;
 
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
-import io.cairn.coordinator.state.setting.CheckpointSchedule;
-import io.cairn.coordinator.state.setting.Setting;
-import io.cairn.coordinator.state.setting.SettingsChange;
-import io.cairn.coordinator.state.setting.SettingsHistory;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.state.model.Upgrade;
+import io.cairn.coordinator.state.setting.CheckpointSchedule;
+import io.cairn.coordinator.state.setting.Setting;
+import io.cairn.coordinator.state.setting.SettingsChange;
+import io.cairn.coordinator.state.setting.SettingsHistory;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;

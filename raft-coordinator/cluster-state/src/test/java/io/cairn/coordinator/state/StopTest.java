@@ -7,17 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.state.event.Event;
-import io.cairn.coordinator.state.event.JobEvent;
-import io.cairn.coordinator.state.setting.Setting;
-import io.cairn.coordinator.state.model.JobSpec;
-import io.cairn.coordinator.state.model.JobStatus;
-import io.cairn.coordinator.state.model.StopMode;
-import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.state.value.TaskPhase;
 import io.cairn.coordinator.protocol.AbortReason;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.model.JobSpec;
+import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.model.StopMode;
+import io.cairn.coordinator.state.setting.Setting;
+import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.state.value.TaskPhase;
 import org.junit.jupiter.api.Test;
 
 /** A stop with a savepoint that cannot be taken. */

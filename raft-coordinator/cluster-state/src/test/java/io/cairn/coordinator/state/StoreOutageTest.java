@@ -6,18 +6,18 @@ import static io.cairn.coordinator.state.Samples.start;
 import static io.cairn.coordinator.state.Samples.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.failure.RestartBudget;
-import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.state.value.TaskPhase;
-import io.cairn.coordinator.protocol.AbortReason;
-import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.protocol.FormatLevel;
 import org.junit.jupiter.api.Test;
 

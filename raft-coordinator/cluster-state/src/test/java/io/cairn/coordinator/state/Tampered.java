@@ -1,6 +1,5 @@
 package io.cairn.coordinator.state;
 
-import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.CheckpointStatus;
 import io.cairn.coordinator.protocol.JobCheckpoints;
@@ -8,6 +7,7 @@ import io.cairn.coordinator.protocol.JobFiles;
 import io.cairn.coordinator.protocol.snapshot.SegmentSet;
 import io.cairn.coordinator.protocol.snapshot.TaskRows;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.model.JobState;
 
 /** Changes the checkpoints of a job behind the protocol's back, in order to plant bugs. */
 final class Tampered {

@@ -3,7 +3,6 @@ package io.cairn.coordinator.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.protocol.snapshot.SnapshotPhase;
@@ -12,6 +11,7 @@ import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import io.cairn.coordinator.protocol.snapshot.TaskRows;
 import io.cairn.coordinator.protocol.value.Coded;
 import io.cairn.coordinator.protocol.value.InlineBytes;
+import io.cairn.coordinator.state.graph.JobGraph;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

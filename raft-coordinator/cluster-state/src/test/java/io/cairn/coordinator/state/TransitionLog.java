@@ -2,8 +2,10 @@ package io.cairn.coordinator.state;
 
 import static io.cairn.coordinator.state.Invariants.same;
 
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
 import io.cairn.coordinator.state.event.Event;
-import io.cairn.coordinator.state.setting.CheckpointSchedule;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.AttemptState;
 import io.cairn.coordinator.state.model.ClusterState;
@@ -13,10 +15,8 @@ import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.OldLog;
 import io.cairn.coordinator.state.model.Upgrade;
 import io.cairn.coordinator.state.model.UpgradeStatus;
+import io.cairn.coordinator.state.setting.CheckpointSchedule;
 import io.cairn.coordinator.state.value.AttemptTask;
-import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.protocol.CheckpointStatus;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;

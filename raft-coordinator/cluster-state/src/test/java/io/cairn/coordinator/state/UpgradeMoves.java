@@ -1,12 +1,11 @@
 package io.cairn.coordinator.state;
 
+import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.event.VersionEvent;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.graph.OperatorNode;
-import io.cairn.coordinator.state.rules.restores.KeptCuts;
-import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.JobState;
@@ -16,8 +15,9 @@ import io.cairn.coordinator.state.model.UpgradeRequest;
 import io.cairn.coordinator.state.model.UpgradeStatus;
 import io.cairn.coordinator.state.model.VersionHistory;
 import io.cairn.coordinator.state.model.VersionStep;
+import io.cairn.coordinator.state.rules.restores.KeptCuts;
+import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.RuleLevel;
-import io.cairn.coordinator.protocol.CheckpointKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

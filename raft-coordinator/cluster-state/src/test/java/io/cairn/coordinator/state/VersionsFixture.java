@@ -2,9 +2,9 @@ package io.cairn.coordinator.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.event.VersionEvent;
-import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.state.model.StopMode;
@@ -12,9 +12,9 @@ import io.cairn.coordinator.state.model.UpgradeRequest;
 import io.cairn.coordinator.state.model.UpgradeStatus;
 import io.cairn.coordinator.state.model.VersionHistory;
 import io.cairn.coordinator.state.model.VersionStep;
+import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.RuleLevel;
-import io.cairn.coordinator.protocol.CheckpointKind;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,11 +1,11 @@
 package io.cairn.coordinator.state;
 
 import io.cairn.api.SinceLevel;
+import io.cairn.coordinator.codec.LogCodec;
+import io.cairn.coordinator.codec.SnapshotCodec;
 import io.cairn.coordinator.state.event.Batch;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.codec.LogCodec;
-import io.cairn.coordinator.codec.SnapshotCodec;
 import io.cairn.protocol.FormatLevel;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

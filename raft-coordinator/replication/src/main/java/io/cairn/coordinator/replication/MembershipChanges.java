@@ -1,12 +1,12 @@
 package io.cairn.coordinator.replication;
 
+import io.cairn.coordinator.replication.GroupChangeException.Reason;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.state.member.MemberDirectory;
 import io.cairn.coordinator.state.member.MemberState;
 import io.cairn.coordinator.state.member.RemovedMember;
 import io.cairn.coordinator.state.model.Outcome;
-import io.cairn.coordinator.replication.GroupChangeException.Reason;
 import io.cairn.process.Futures;
 import io.cairn.process.HostPort;
 import java.util.ArrayList;

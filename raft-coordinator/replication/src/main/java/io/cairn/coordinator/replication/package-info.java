@@ -1,6 +1,6 @@
 /**
- * Replicates the {@link io.cairn.coordinator.state.model.ClusterState} across all coordinators
- * with Raft.
+ * Replicates the {@link io.cairn.coordinator.state.model.ClusterState} across all coordinators with
+ * Raft.
  *
  * <p>Only this package and its subpackages depend on jraft. It knows the Raft log, how batches of
  * events become entries, who the leader is, and how a replica starts, takes snapshots and halts. It

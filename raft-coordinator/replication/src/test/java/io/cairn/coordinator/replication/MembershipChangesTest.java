@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.state.event.MemberEvent;
-import io.cairn.coordinator.state.member.MemberChange;
 import io.cairn.coordinator.replication.GroupChangeException.Reason;
 import io.cairn.coordinator.replication.MembershipChanges.Order;
 import io.cairn.coordinator.replication.node.QuorumRule;
+import io.cairn.coordinator.state.event.MemberEvent;
+import io.cairn.coordinator.state.member.MemberChange;
 import io.cairn.process.HostPort;
 import java.util.ArrayList;
 import java.util.List;

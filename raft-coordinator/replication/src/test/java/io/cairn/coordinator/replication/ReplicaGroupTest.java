@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.state.event.AgentEvent;
-import io.cairn.coordinator.state.setting.SalvageWait;
-import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.replication.GroupChangeException.Reason;
 import io.cairn.coordinator.replication.MembershipChanges.Order;
 import io.cairn.coordinator.replication.node.JraftReplicatedState;
 import io.cairn.coordinator.replication.node.TestCluster;
+import io.cairn.coordinator.state.event.AgentEvent;
+import io.cairn.coordinator.state.setting.SalvageWait;
+import io.cairn.coordinator.state.value.AgentId;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.cairn.coordinator.replication;
 
-import io.cairn.coordinator.state.event.AgentEvent;
-import io.cairn.coordinator.state.event.Event;
-import io.cairn.coordinator.state.setting.SalvageWait;
-import io.cairn.coordinator.state.model.Outcome;
-import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.replication.node.JraftReplicatedState;
 import io.cairn.coordinator.replication.node.TestCluster;
+import io.cairn.coordinator.state.event.AgentEvent;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.model.Outcome;
+import io.cairn.coordinator.state.setting.SalvageWait;
+import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.process.ExitCode;
 import io.cairn.process.HaltingFaultHandler;
 import io.cairn.process.ParentWatch;

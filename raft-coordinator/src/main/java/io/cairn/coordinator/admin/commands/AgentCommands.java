@@ -1,11 +1,11 @@
 package io.cairn.coordinator.admin.commands;
 
-import io.cairn.coordinator.state.event.AgentEvent;
-import io.cairn.coordinator.state.event.HealthEvent;
-import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
+import io.cairn.coordinator.state.event.AgentEvent;
+import io.cairn.coordinator.state.event.HealthEvent;
+import io.cairn.coordinator.state.value.AgentId;
 import java.util.concurrent.CompletableFuture;
 
 /** The HTTP commands that drain, readmit and remove agents. */

@@ -2,13 +2,13 @@ package io.cairn.coordinator.admin.commands;
 
 import com.google.protobuf.ByteString;
 import io.cairn.admin.Answers;
+import io.cairn.coordinator.http.ProblemException;
+import io.cairn.coordinator.inspection.ClientQuestions;
+import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.state.model.AgentStatus;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.Placement;
 import io.cairn.coordinator.state.value.AgentId;
-import io.cairn.coordinator.http.ProblemException;
-import io.cairn.coordinator.inspection.ClientQuestions;
-import io.cairn.coordinator.leader.LiveProgress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,14 +2,14 @@ package io.cairn.coordinator.admin.commands;
 
 import io.cairn.admin.Answers;
 import io.cairn.admin.answer.Problem;
-import io.cairn.coordinator.state.event.JobEvent;
-import io.cairn.coordinator.state.model.BadRecordOverride;
-import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Body.OptionalField;
 import io.cairn.coordinator.http.Problems;
 import io.cairn.coordinator.http.Reply;
+import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.model.BadRecordOverride;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.JobStatus;
 import java.util.concurrent.CompletableFuture;
 
 /**

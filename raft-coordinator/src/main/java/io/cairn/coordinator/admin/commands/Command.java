@@ -1,6 +1,13 @@
 package io.cairn.coordinator.admin.commands;
 
 import io.cairn.admin.answer.Accepted;
+import io.cairn.coordinator.http.Body;
+import io.cairn.coordinator.http.Call;
+import io.cairn.coordinator.http.JobLookup;
+import io.cairn.coordinator.http.Problems;
+import io.cairn.coordinator.http.Reply;
+import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
@@ -9,13 +16,6 @@ import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.state.value.Text;
-import io.cairn.coordinator.http.Body;
-import io.cairn.coordinator.http.Call;
-import io.cairn.coordinator.http.JobLookup;
-import io.cairn.coordinator.http.Problems;
-import io.cairn.coordinator.http.Reply;
-import io.cairn.coordinator.replication.ReplicatedState;
-import io.cairn.coordinator.replication.Term;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,10 @@
 package io.cairn.coordinator.admin.commands;
 
 import io.cairn.api.SinceLevel;
+import io.cairn.coordinator.codec.RequiredLevel;
+import io.cairn.coordinator.http.Limits;
+import io.cairn.coordinator.http.ProblemException;
+import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.graph.Edge;
@@ -9,10 +13,6 @@ import io.cairn.coordinator.state.graph.OperatorNode;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.value.RuleLevel;
-import io.cairn.coordinator.codec.RequiredLevel;
-import io.cairn.coordinator.http.Limits;
-import io.cairn.coordinator.http.ProblemException;
-import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.protocol.FormatLevel;
 import java.time.Duration;
 import java.util.List;

@@ -2,8 +2,6 @@ package io.cairn.coordinator.admin.commands;
 
 import io.cairn.admin.answer.Listing;
 import io.cairn.api.SinceLevel;
-import io.cairn.coordinator.state.model.Library;
-import io.cairn.coordinator.state.model.LibraryUse;
 import io.cairn.coordinator.codec.RequiredLevel;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Body.OptionalField;
@@ -13,6 +11,8 @@ import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.leader.store.LibraryFiles;
 import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.coordinator.state.model.Library;
+import io.cairn.coordinator.state.model.LibraryUse;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
 import java.util.List;

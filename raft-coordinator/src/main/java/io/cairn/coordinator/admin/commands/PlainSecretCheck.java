@@ -1,8 +1,8 @@
 package io.cairn.coordinator.admin.commands;
 
-import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
+import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.process.security.SecretArguments;
 import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobStore;

@@ -1,9 +1,6 @@
 package io.cairn.coordinator.admin.commands;
 
 import io.cairn.admin.answer.PlanInfo;
-import io.cairn.coordinator.state.graph.JobGraph;
-import io.cairn.coordinator.state.model.Library;
-import io.cairn.coordinator.state.value.Pools;
 import io.cairn.coordinator.cluster.LeaderRoute;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Body.OptionalField;
@@ -13,6 +10,9 @@ import io.cairn.coordinator.http.GraphInfos;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.leader.JobPlans;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.model.Library;
+import io.cairn.coordinator.state.value.Pools;
 import io.cairn.process.security.Principal;
 import java.time.Duration;
 import java.util.List;

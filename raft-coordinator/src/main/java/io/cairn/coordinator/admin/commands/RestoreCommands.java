@@ -1,10 +1,5 @@
 package io.cairn.coordinator.admin.commands;
 
-import io.cairn.coordinator.state.event.JobEvent;
-import io.cairn.coordinator.state.member.CounterFloors;
-import io.cairn.coordinator.state.model.ForeignCheckpoint;
-import io.cairn.coordinator.state.model.JobSpec;
-import io.cairn.coordinator.state.model.Library;
 import io.cairn.coordinator.cluster.LeaderRoute;
 import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.codec.StoredMetadata;
@@ -16,6 +11,11 @@ import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.leader.store.BlobOwnership;
 import io.cairn.coordinator.leader.store.ForeignStoreException;
 import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.member.CounterFloors;
+import io.cairn.coordinator.state.model.ForeignCheckpoint;
+import io.cairn.coordinator.state.model.JobSpec;
+import io.cairn.coordinator.state.model.Library;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobStore;

@@ -1,10 +1,5 @@
 package io.cairn.coordinator.admin.commands;
 
-import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.state.model.RestoreWish;
-import io.cairn.coordinator.state.model.VersionStep;
-import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Body.OptionalField;
 import io.cairn.coordinator.http.JobLookup;
@@ -12,6 +7,11 @@ import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.SavepointInfo;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.RestoreWish;
+import io.cairn.coordinator.state.model.VersionStep;
+import io.cairn.coordinator.state.value.RuleLevel;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

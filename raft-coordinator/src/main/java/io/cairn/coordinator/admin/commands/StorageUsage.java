@@ -1,12 +1,6 @@
 package io.cairn.coordinator.admin.commands;
 
 import io.cairn.admin.answer.UsageInfo;
-import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.model.JobSpec;
-import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.state.model.Library;
-import io.cairn.coordinator.state.model.Placement;
-import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.cluster.LeaderRoute;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.Limits;
@@ -15,6 +9,12 @@ import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.inspection.ClientQuestions;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobSpec;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.Library;
+import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.process.diagnostics.Diagnostic;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;

@@ -2,14 +2,14 @@ package io.cairn.coordinator.admin.commands;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.cairn.coordinator.http.Body.OptionalField;
 import io.cairn.coordinator.state.graph.Edge;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.graph.OperatorNode;
+import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.setting.JobSettings;
 import io.cairn.coordinator.state.setting.Setting;
-import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.value.Text;
-import io.cairn.coordinator.http.Body.OptionalField;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

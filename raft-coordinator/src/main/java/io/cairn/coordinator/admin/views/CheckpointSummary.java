@@ -2,8 +2,8 @@ package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.CheckpointHistory;
 import io.cairn.admin.answer.CheckpointHistory.Statistics;
-import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.state.model.JobState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

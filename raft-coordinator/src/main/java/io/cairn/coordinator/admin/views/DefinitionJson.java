@@ -2,13 +2,13 @@ package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.DefinitionInfo;
 import io.cairn.admin.answer.LibraryRef;
+import io.cairn.coordinator.http.ProblemException;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.PreviousVersion;
 import io.cairn.coordinator.state.value.Pools;
-import io.cairn.coordinator.http.ProblemException;
-import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.protocol.CheckpointState;
 
 /** Describes the code and the arguments of a job for the HTTP API. */
 final class DefinitionJson {

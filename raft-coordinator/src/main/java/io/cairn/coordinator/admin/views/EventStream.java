@@ -1,13 +1,13 @@
 package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.ClusterEvent;
-import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.http.Json;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.replication.Leadership;
 import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
 import io.cairn.process.Repeated;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.FailureInfo;
-import io.cairn.coordinator.state.failure.Failure;
-import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.progress.FailingJob;
 import io.cairn.coordinator.progress.ShownNames;
+import io.cairn.coordinator.state.failure.Failure;
+import io.cairn.coordinator.state.model.JobState;
 import io.cairn.process.PrivateText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

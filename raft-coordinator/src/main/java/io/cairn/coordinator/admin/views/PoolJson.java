@@ -1,18 +1,18 @@
 package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.PoolInfo;
+import io.cairn.coordinator.leader.plan.NewestSnapshots;
+import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.model.AgentStatus;
+import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobChange;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.PendingDrain;
 import io.cairn.coordinator.state.rules.slots.SlotShares;
 import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.setting.CheckpointSchedule;
-import io.cairn.coordinator.state.model.AgentState;
-import io.cairn.coordinator.state.model.AgentStatus;
-import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.value.AgentId;
-import io.cairn.coordinator.leader.plan.NewestSnapshots;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

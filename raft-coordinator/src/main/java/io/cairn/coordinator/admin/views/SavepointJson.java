@@ -2,12 +2,12 @@ package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.Listing;
 import io.cairn.admin.answer.SavepointInfo;
-import io.cairn.coordinator.state.rules.restores.NameHistory;
-import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.leader.store.StorePaths;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.rules.restores.NameHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,11 +1,11 @@
 package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.SettingsInfo;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.setting.CheckpointSchedule;
 import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.setting.SettingsChange;
-import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.value.RuleLevel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,10 +1,10 @@
 package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.CheckpointInfo;
-import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
 import io.cairn.coordinator.protocol.snapshot.TaskProgress;
+import io.cairn.coordinator.state.graph.JobGraph;
 import java.util.EnumSet;
 import org.jspecify.annotations.Nullable;
 

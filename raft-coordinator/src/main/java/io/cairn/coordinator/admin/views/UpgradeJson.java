@@ -1,14 +1,14 @@
 package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.JobInfo;
+import io.cairn.coordinator.progress.ShownNames;
 import io.cairn.coordinator.state.graph.OperatorNode;
-import io.cairn.coordinator.state.rules.changes.UpgradeSteps;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Probation;
 import io.cairn.coordinator.state.model.Upgrade;
 import io.cairn.coordinator.state.model.UpgradeStatus;
-import io.cairn.coordinator.progress.ShownNames;
+import io.cairn.coordinator.state.rules.changes.UpgradeSteps;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.cairn.coordinator.leader.agents;
 
-import io.cairn.coordinator.state.rules.agents.KillRules;
-import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.model.AgentKill;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.rules.agents.KillRules;
+import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.JobId;
 import java.time.Duration;

@@ -1,14 +1,14 @@
 package io.cairn.coordinator.leader.agents;
 
+import io.cairn.coordinator.progress.TaskCounters;
+import io.cairn.coordinator.progress.TaskPace;
+import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.sickness.Finding;
 import io.cairn.coordinator.state.model.AgentKill;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.progress.TaskCounters;
-import io.cairn.coordinator.progress.TaskPace;
-import io.cairn.coordinator.protocol.value.CheckpointId;
-import io.cairn.coordinator.sickness.Finding;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.cairn.coordinator.leader.agents;
 
-import io.cairn.coordinator.state.rules.agents.KillRules;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.rules.agents.KillRules;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Text;
 import java.util.Comparator;

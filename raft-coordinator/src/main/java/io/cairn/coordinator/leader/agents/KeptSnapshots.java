@@ -1,7 +1,7 @@
 package io.cairn.coordinator.leader.agents;
 
-import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.value.JobId;
 import java.util.Map;
 import java.util.Set;
 

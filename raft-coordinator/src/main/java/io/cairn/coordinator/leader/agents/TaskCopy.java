@@ -1,7 +1,7 @@
 package io.cairn.coordinator.leader.agents;
 
-import io.cairn.coordinator.state.value.Text;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.value.Text;
 
 /**
  * An agent's copy of the snapshots of a task that runs on another agent. The values come from the

@@ -188,7 +188,8 @@ public final class Preparer {
   }
 
   /** Returns the job's resumption after the latest change, or null if it has none. */
-  private static @Nullable Resumption resumption(LeaderView view, JobState job, @Nullable Resumption before) {
+  private static @Nullable Resumption resumption(
+      LeaderView view, JobState job, @Nullable Resumption before) {
     if (job.status() == JobStatus.RESTARTING) {
       boolean prompt =
           job.budget().failuresInRow() == 0 || RestartPause.followsLostAgent(view.state(), job);
@@ -198,7 +199,8 @@ public final class Preparer {
       return null;
     }
     return job.status() == JobStatus.RUNNING && before.checkpointMillis() == Long.MAX_VALUE
-        ? new Resumption(before.attempt(), view.elapsedMillis() + Resumption.FIRST_CHECKPOINT_MILLIS)
+        ? new Resumption(
+            before.attempt(), view.elapsedMillis() + Resumption.FIRST_CHECKPOINT_MILLIS)
         : before;
   }
 }

@@ -55,7 +55,8 @@ public record LeaderView(
    *     is later
    * @param heartbeat the status from its last heartbeat, or null if it has sent none
    */
-  public record Seen(boolean connected, long silentMillis, AgentLiveness.@Nullable Reported heartbeat) {
+  public record Seen(
+      boolean connected, long silentMillis, AgentLiveness.@Nullable Reported heartbeat) {
     private static final AgentLiveness.Reported NOTHING =
         new AgentLiveness.Reported(0, false, KeptSnapshots.NONE);
 

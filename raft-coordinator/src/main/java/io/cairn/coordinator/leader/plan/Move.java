@@ -97,16 +97,12 @@ public record Move(
         && (change instanceof PendingUpgrade || new NewestSnapshots(job).isLarge());
   }
 
-
-
   /** Returns the agents that will run the job's tasks. */
   public Set<AgentId> targets() {
     Set<AgentId> targets = new LinkedHashSet<>();
     placement.forEach(place -> targets.add(place.agent()));
     return targets;
   }
-
-
 
   /** Returns whether the job still wants this graph, and every target can still take its tasks. */
   public boolean isPossible(LeaderView view, JobChange change) {

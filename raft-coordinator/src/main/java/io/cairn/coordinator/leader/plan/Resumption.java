@@ -38,5 +38,4 @@ public record Resumption(Attempt attempt, long checkpointMillis) {
         && (newest == null || !newest.attempt().equals(attempt))
         && view.elapsedMillis() - checkpointMillis < HOLDS_COPIES_MILLIS;
   }
-
 }

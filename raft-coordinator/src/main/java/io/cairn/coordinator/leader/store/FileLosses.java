@@ -1,10 +1,10 @@
 package io.cairn.coordinator.leader.store;
 
 import io.cairn.admin.answer.ReplicaInfo.UnreadableFile;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.cairn.coordinator.leader.store;
 
-import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.StoreTrouble;
 import java.io.IOException;

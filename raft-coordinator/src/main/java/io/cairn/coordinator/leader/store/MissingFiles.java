@@ -1,11 +1,11 @@
 package io.cairn.coordinator.leader.store;
 
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.StoreTrouble;
 import java.io.IOException;

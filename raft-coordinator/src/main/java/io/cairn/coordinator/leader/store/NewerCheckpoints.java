@@ -1,5 +1,13 @@
 package io.cairn.coordinator.leader.store;
 
+import io.cairn.coordinator.codec.MetadataCodec;
+import io.cairn.coordinator.codec.StoredMetadata;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.snapshot.Ack;
+import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.OldLogEvent;
 import io.cairn.coordinator.state.event.OldLogEvent.AdoptedCheckpoint;
@@ -10,14 +18,6 @@ import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.SavepointName;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.codec.MetadataCodec;
-import io.cairn.coordinator.codec.StoredMetadata;
-import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.protocol.snapshot.Ack;
-import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
-import io.cairn.coordinator.protocol.snapshot.SegmentPath;
-import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.StoreOwner;

@@ -1,8 +1,5 @@
 package io.cairn.coordinator.leader.store;
 
-import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.leader.store.OrphanPlan.JobSpace;
 import io.cairn.coordinator.leader.store.OrphanPlan.Kept;
 import io.cairn.coordinator.leader.store.OrphanPlan.Orphan;
@@ -11,6 +8,9 @@ import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.CheckpointStatus;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.storage.blob.BlobInfo;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -2,13 +2,13 @@ package io.cairn.coordinator.leader.store;
 
 import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.api.SinceLevel;
-import io.cairn.coordinator.state.event.CheckpointEvent;
-import io.cairn.coordinator.state.event.Event;
-import io.cairn.coordinator.state.rules.oldlog.OldLogRules;
-import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.codec.RequiredLevel;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
+import io.cairn.coordinator.state.event.CheckpointEvent;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.rules.oldlog.OldLogRules;
 import io.cairn.process.Daemons;
 import io.cairn.process.Futures;
 import io.cairn.process.Repeated;

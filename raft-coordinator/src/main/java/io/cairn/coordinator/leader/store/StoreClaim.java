@@ -1,9 +1,9 @@
 package io.cairn.coordinator.leader.store;
 
-import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.leader.store.StoreFit.Kind;
 import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.StoreOwner;
 import io.cairn.storage.blob.StoreTrouble;

@@ -1,10 +1,10 @@
 package io.cairn.coordinator.leader.store;
 
-import io.cairn.coordinator.state.model.SavepointName;
-import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.SavepointInfo;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.state.model.SavepointName;
+import io.cairn.coordinator.state.value.JobId;
 
 /**
  * The paths of files in the blob store, relative to its root. Agents use the same layout when they

@@ -1,8 +1,8 @@
 package io.cairn.coordinator.leader.store;
 
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.cairn.coordinator.leader.store;
 
-import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.state.model.LibraryUse;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.leader.store.OrphanPlan.Kept;
 import io.cairn.coordinator.leader.store.OrphanPlan.Orphan;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.LibraryUse;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
+import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.process.security.Principal;
 import java.nio.charset.StandardCharsets;
 

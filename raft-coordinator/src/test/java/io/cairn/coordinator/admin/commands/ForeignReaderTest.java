@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.admin.answer.Problem;
-import io.cairn.coordinator.state.Samples;
-import io.cairn.coordinator.state.Scenario;
-import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.Samples;
+import io.cairn.coordinator.state.Scenario;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.IOException;

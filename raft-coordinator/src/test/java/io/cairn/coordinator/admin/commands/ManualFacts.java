@@ -1,8 +1,8 @@
 package io.cairn.coordinator.admin.commands;
 
+import io.cairn.coordinator.codec.RequiredLevel;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.setting.Setting;
-import io.cairn.coordinator.codec.RequiredLevel;
 import io.cairn.protocol.FormatLevel;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.cairn.admin.answer.Problem;
-import io.cairn.coordinator.state.Samples;
-import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.http.Failures;
 import io.cairn.coordinator.http.Reply;
+import io.cairn.coordinator.state.Samples;
+import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.ByteArrayOutputStream;

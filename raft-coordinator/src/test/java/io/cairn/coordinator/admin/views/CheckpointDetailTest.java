@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.coordinator.admin.AdminFixture;
+import io.cairn.coordinator.leader.LiveProgress;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.TaskPhase;
-import io.cairn.coordinator.leader.LiveProgress;
-import io.cairn.coordinator.protocol.AbortReason;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.cairn.admin.answer.ReplicaInfo.UnreadableFile;
-import io.cairn.coordinator.state.event.CheckpointEvent;
-import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.leader.Scenario;
 import io.cairn.coordinator.leader.WatchedReads;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.event.CheckpointEvent;
+import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

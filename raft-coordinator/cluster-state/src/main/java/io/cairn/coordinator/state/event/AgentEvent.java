@@ -1,7 +1,7 @@
 package io.cairn.coordinator.state.event;
 
-import io.cairn.coordinator.state.setting.SalvageWait;
 import io.cairn.coordinator.state.model.AgentKill;
+import io.cairn.coordinator.state.setting.SalvageWait;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.Incarnation;

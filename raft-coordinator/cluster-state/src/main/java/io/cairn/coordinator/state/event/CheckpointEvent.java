@@ -1,10 +1,5 @@
 package io.cairn.coordinator.state.event;
 
-import io.cairn.coordinator.state.model.SavepointName;
-import io.cairn.coordinator.state.value.Field;
-import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.state.value.RuleLevel;
-import io.cairn.coordinator.state.value.Text;
 import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.AbortReason;
 import io.cairn.coordinator.protocol.CheckpointKind;
@@ -14,6 +9,11 @@ import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.model.SavepointName;
+import io.cairn.coordinator.state.value.Field;
+import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.state.value.RuleLevel;
+import io.cairn.coordinator.state.value.Text;
 import java.util.List;
 
 /** An event about a job's checkpoints and savepoints, from the request to the deletion. */

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.state.event;
 
+import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.state.member.Exclusion;
 import io.cairn.coordinator.state.member.Symptom;
 import io.cairn.coordinator.state.value.AgentId;
@@ -7,7 +8,6 @@ import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.state.value.Text;
-import io.cairn.coordinator.protocol.value.Attempt;
 
 /** An event with which the cluster goes around a sick agent, or takes that back. */
 public sealed interface HealthEvent extends Event {

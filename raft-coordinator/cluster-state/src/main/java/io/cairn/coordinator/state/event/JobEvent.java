@@ -1,8 +1,8 @@
 package io.cairn.coordinator.state.event;
 
 import io.cairn.api.SinceLevel;
-import io.cairn.coordinator.state.setting.SalvageWait;
-import io.cairn.coordinator.state.setting.Setting;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.model.BadRecordOverride;
 import io.cairn.coordinator.state.model.ForeignCheckpoint;
 import io.cairn.coordinator.state.model.JobScale;
@@ -12,6 +12,8 @@ import io.cairn.coordinator.state.model.RestoreWish;
 import io.cairn.coordinator.state.model.SavepointName;
 import io.cairn.coordinator.state.model.Scaling;
 import io.cairn.coordinator.state.model.StopMode;
+import io.cairn.coordinator.state.setting.SalvageWait;
+import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.Pools;
@@ -19,8 +21,6 @@ import io.cairn.coordinator.state.value.Reserved;
 import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.state.value.TaskPhase;
 import io.cairn.coordinator.state.value.Text;
-import io.cairn.coordinator.protocol.value.Attempt;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;

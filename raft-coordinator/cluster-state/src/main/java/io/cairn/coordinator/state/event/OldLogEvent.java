@@ -1,14 +1,14 @@
 package io.cairn.coordinator.state.event;
 
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.member.CounterFloors;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.state.value.Text;
-import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import java.util.List;
 
 /** The steps by which a cluster recovers from a log that was restored from an old copy. */

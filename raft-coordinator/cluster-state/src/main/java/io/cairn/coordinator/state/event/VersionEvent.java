@@ -1,12 +1,12 @@
 package io.cairn.coordinator.state.event;
 
+import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.model.UpgradeRequest;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.state.value.Text;
-import io.cairn.coordinator.protocol.value.Attempt;
 import java.util.List;
 
 /** An event about an upgrade of a job, its probation, or the job's previous versions. */

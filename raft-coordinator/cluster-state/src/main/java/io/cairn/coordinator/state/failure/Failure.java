@@ -1,8 +1,8 @@
 package io.cairn.coordinator.state.failure;
 
+import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.Text;
-import io.cairn.coordinator.protocol.value.Attempt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -2,8 +2,8 @@ package io.cairn.coordinator.state.failure;
 
 /**
  * An estimate of the time between two failures of a job. {@link
- * io.cairn.coordinator.state.model.Pace} uses the estimate to choose the checkpoint interval.
- * The estimate is not part of the replicated state's hash.
+ * io.cairn.coordinator.state.model.Pace} uses the estimate to choose the checkpoint interval. The
+ * estimate is not part of the replicated state's hash.
  *
  * @param meanMillis the mean time between failures, weighted towards the recent ones; 0 before the
  *     first failure

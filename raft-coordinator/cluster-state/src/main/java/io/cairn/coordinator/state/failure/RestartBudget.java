@@ -1,8 +1,8 @@
 package io.cairn.coordinator.state.failure;
 
+import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.RuleLevel;
-import io.cairn.coordinator.protocol.value.Attempt;
 
 /**
  * Counts a job's failures in a row, and says when its next {@linkplain Attempt attempt} is due.

@@ -1,10 +1,10 @@
 package io.cairn.coordinator.state.graph;
 
 import io.cairn.api.SinceLevel;
-import io.cairn.coordinator.state.value.Field;
-import io.cairn.coordinator.state.value.Text;
 import io.cairn.coordinator.protocol.value.Coded;
 import io.cairn.coordinator.protocol.value.Hash64;
+import io.cairn.coordinator.state.value.Field;
+import io.cairn.coordinator.state.value.Text;
 
 /**
  * An edge of a job's graph, along which records flow from one operator to another. Two operators

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.state.graph;
 
-import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.protocol.snapshot.TaskRows;
+import io.cairn.coordinator.state.value.Field;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.cairn.coordinator.state.graph;
 
+import io.cairn.coordinator.protocol.value.Coded;
+import io.cairn.coordinator.protocol.value.Hash64;
 import io.cairn.coordinator.state.value.Editable;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.state.value.Text;
-import io.cairn.coordinator.protocol.value.Coded;
-import io.cairn.coordinator.protocol.value.Hash64;
 import java.util.regex.Pattern;
 
 /**

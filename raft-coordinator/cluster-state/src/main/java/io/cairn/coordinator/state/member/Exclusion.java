@@ -1,9 +1,9 @@
 package io.cairn.coordinator.state.member;
 
-import io.cairn.coordinator.state.value.Field;
-import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.protocol.value.Coded;
 import io.cairn.coordinator.protocol.value.Hash64;
+import io.cairn.coordinator.state.value.Field;
+import io.cairn.coordinator.state.value.JobId;
 
 /**
  * The decision that an agent gets no tasks while other agents have room. It outlives restarts of

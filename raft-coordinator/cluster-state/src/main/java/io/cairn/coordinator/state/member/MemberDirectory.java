@@ -1,8 +1,8 @@
 package io.cairn.coordinator.state.member;
 
-import io.cairn.coordinator.state.value.Editable;
 import io.cairn.coordinator.protocol.value.Hash64;
 import io.cairn.coordinator.protocol.value.HashedMap;
+import io.cairn.coordinator.state.value.Editable;
 import org.jspecify.annotations.Nullable;
 
 /**

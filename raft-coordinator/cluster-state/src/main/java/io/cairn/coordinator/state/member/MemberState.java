@@ -1,9 +1,9 @@
 package io.cairn.coordinator.state.member;
 
-import io.cairn.coordinator.state.value.Field;
-import io.cairn.coordinator.state.value.Text;
 import io.cairn.coordinator.protocol.value.Hash64;
 import io.cairn.coordinator.protocol.value.Hashed;
+import io.cairn.coordinator.state.value.Field;
+import io.cairn.coordinator.state.value.Text;
 
 /**
  * A coordinator as the log describes it. Each address is the {@code host:port} at which others

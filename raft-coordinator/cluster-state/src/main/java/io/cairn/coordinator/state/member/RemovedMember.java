@@ -1,9 +1,9 @@
 package io.cairn.coordinator.state.member;
 
-import io.cairn.coordinator.state.value.Field;
-import io.cairn.coordinator.state.value.Text;
 import io.cairn.coordinator.protocol.value.Hash64;
 import io.cairn.coordinator.protocol.value.Hashed;
+import io.cairn.coordinator.state.value.Field;
+import io.cairn.coordinator.state.value.Text;
 
 /**
  * A coordinator that was removed. It is remembered because its process may still run or come back,

@@ -1,10 +1,10 @@
 package io.cairn.coordinator.state.model;
 
+import io.cairn.coordinator.protocol.value.Coded;
+import io.cairn.coordinator.protocol.value.Hash64;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.Text;
-import io.cairn.coordinator.protocol.value.Coded;
-import io.cairn.coordinator.protocol.value.Hash64;
 import java.util.List;
 
 /**

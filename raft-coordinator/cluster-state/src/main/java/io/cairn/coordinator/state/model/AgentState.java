@@ -1,5 +1,7 @@
 package io.cairn.coordinator.state.model;
 
+import io.cairn.coordinator.protocol.value.Hash64;
+import io.cairn.coordinator.protocol.value.Hashed;
 import io.cairn.coordinator.state.member.Exclusion;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Editable;
@@ -8,8 +10,6 @@ import io.cairn.coordinator.state.value.Incarnation;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.Pools;
 import io.cairn.coordinator.state.value.RuleLevel;
-import io.cairn.coordinator.protocol.value.Hash64;
-import io.cairn.coordinator.protocol.value.Hashed;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.state.model;
 
-import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.protocol.value.Coded;
+import io.cairn.coordinator.state.value.Field;
 
 /**
  * The status of an agent, which is a worker process that runs tasks. Each run of that process is

@@ -1,5 +1,10 @@
 package io.cairn.coordinator.state.model;
 
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.protocol.value.Hash64;
+import io.cairn.coordinator.protocol.value.Hashed;
+import io.cairn.coordinator.protocol.value.HashedMap;
 import io.cairn.coordinator.state.graph.FailoverRegions;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.graph.RegionAttempts;
@@ -9,11 +14,6 @@ import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.NotStored;
 import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.state.value.TaskPhase;
-import io.cairn.coordinator.protocol.value.Attempt;
-import io.cairn.coordinator.protocol.value.CheckpointId;
-import io.cairn.coordinator.protocol.value.Hash64;
-import io.cairn.coordinator.protocol.value.Hashed;
-import io.cairn.coordinator.protocol.value.HashedMap;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package io.cairn.coordinator.state.model;
 
-import io.cairn.coordinator.state.value.Field;
-import io.cairn.coordinator.state.value.Text;
 import io.cairn.coordinator.protocol.value.Coded;
 import io.cairn.coordinator.protocol.value.Hash64;
+import io.cairn.coordinator.state.value.Field;
+import io.cairn.coordinator.state.value.Text;
 
 /**
  * A user's choice of what one operator does with bad records. A bad record is one that the operator

@@ -1,9 +1,9 @@
 package io.cairn.coordinator.state.model;
 
-import io.cairn.coordinator.state.graph.Edge;
-import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.snapshot.TaskProgress;
+import io.cairn.coordinator.state.graph.Edge;
+import io.cairn.coordinator.state.graph.JobGraph;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

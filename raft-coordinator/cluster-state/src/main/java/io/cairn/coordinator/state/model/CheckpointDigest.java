@@ -1,8 +1,5 @@
 package io.cairn.coordinator.state.model;
 
-import io.cairn.coordinator.state.graph.JobGraph;
-import io.cairn.coordinator.state.member.CounterFloors;
-import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.CheckpointState;
@@ -15,6 +12,9 @@ import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import io.cairn.coordinator.protocol.snapshot.TaskRows;
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.member.CounterFloors;
+import io.cairn.coordinator.state.value.Field;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;

@@ -1,8 +1,8 @@
 package io.cairn.coordinator.state.model;
 
+import io.cairn.coordinator.protocol.value.Hash64;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.RuleLevel;
-import io.cairn.coordinator.protocol.value.Hash64;
 
 /**
  * How much the replicated state holds. Every cluster has the {@link #USUAL} limits. The simulator

@@ -1,5 +1,8 @@
 package io.cairn.coordinator.state.model;
 
+import io.cairn.coordinator.protocol.value.Hash64;
+import io.cairn.coordinator.protocol.value.HashedMap;
+import io.cairn.coordinator.protocol.value.HashedWithTexts;
 import io.cairn.coordinator.state.member.CounterFloors;
 import io.cairn.coordinator.state.member.MemberDirectory;
 import io.cairn.coordinator.state.setting.SettingsHistory;
@@ -7,9 +10,6 @@ import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Editable;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.RuleLevel;
-import io.cairn.coordinator.protocol.value.Hash64;
-import io.cairn.coordinator.protocol.value.HashedMap;
-import io.cairn.coordinator.protocol.value.HashedWithTexts;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

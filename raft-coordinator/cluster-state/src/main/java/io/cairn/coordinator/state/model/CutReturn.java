@@ -1,9 +1,9 @@
 package io.cairn.coordinator.state.model;
 
-import io.cairn.coordinator.state.value.Field;
-import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.protocol.value.Hash64;
+import io.cairn.coordinator.state.value.Field;
+import io.cairn.coordinator.state.value.JobId;
 
 /**
  * Says that an {@link Upgrade} starts a previous version from its own cut. The job's newest

@@ -1,12 +1,12 @@
 package io.cairn.coordinator.state.model;
 
-import io.cairn.coordinator.state.member.CounterFloors;
-import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.state.value.Text;
 import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.protocol.value.Hash64;
+import io.cairn.coordinator.state.member.CounterFloors;
+import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.state.value.Text;
 import java.util.List;
 import java.util.regex.Pattern;
 

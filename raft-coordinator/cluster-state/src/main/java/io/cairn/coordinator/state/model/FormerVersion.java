@@ -1,9 +1,9 @@
 package io.cairn.coordinator.state.model;
 
-import io.cairn.coordinator.state.value.Field;
-import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.protocol.value.Hash64;
+import io.cairn.coordinator.state.value.Field;
+import io.cairn.coordinator.state.value.RuleLevel;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.cairn.coordinator.state.model;
 
 import io.cairn.api.SinceLevel;
-import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.value.JobId;
 import java.util.function.Predicate;
 import org.pcollections.TreePMap;
 

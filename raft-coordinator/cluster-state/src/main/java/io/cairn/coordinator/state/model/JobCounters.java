@@ -1,13 +1,13 @@
 package io.cairn.coordinator.state.model;
 
 import io.cairn.api.SinceLevel;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.Hash64;
 import io.cairn.coordinator.state.failure.FailureGap;
 import io.cairn.coordinator.state.failure.FailureHistory;
 import io.cairn.coordinator.state.failure.Restores;
 import io.cairn.coordinator.state.value.Editable;
 import io.cairn.coordinator.state.value.Field;
-import io.cairn.coordinator.protocol.value.Attempt;
-import io.cairn.coordinator.protocol.value.Hash64;
 
 /**
  * The attempt counter and the totals of a job. The totals cover the job's whole life, including

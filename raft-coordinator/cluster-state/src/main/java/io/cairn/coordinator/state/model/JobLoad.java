@@ -1,7 +1,7 @@
 package io.cairn.coordinator.state.model;
 
-import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.protocol.value.Hash64;
+import io.cairn.coordinator.state.value.Field;
 import java.util.List;
 
 /**

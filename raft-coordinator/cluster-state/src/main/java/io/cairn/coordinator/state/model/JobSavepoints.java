@@ -1,10 +1,10 @@
 package io.cairn.coordinator.state.model;
 
+import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.protocol.value.Hash64;
 import io.cairn.coordinator.state.value.Editable;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.RuleLevel;
-import io.cairn.coordinator.protocol.value.CheckpointId;
-import io.cairn.coordinator.protocol.value.Hash64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

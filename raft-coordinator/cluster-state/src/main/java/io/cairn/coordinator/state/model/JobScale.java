@@ -1,11 +1,11 @@
 package io.cairn.coordinator.state.model;
 
-import io.cairn.coordinator.state.graph.JobGraph;
-import io.cairn.coordinator.state.graph.OperatorNode;
-import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.protocol.value.Hash64;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.graph.OperatorNode;
+import io.cairn.coordinator.state.value.Field;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

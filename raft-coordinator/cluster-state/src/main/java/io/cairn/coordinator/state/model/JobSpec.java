@@ -1,12 +1,12 @@
 package io.cairn.coordinator.state.model;
 
+import io.cairn.coordinator.protocol.value.Hash64;
 import io.cairn.coordinator.state.graph.Edge;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.graph.OperatorNode;
 import io.cairn.coordinator.state.setting.JobSettings;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.Text;
-import io.cairn.coordinator.protocol.value.Hash64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,12 @@
 package io.cairn.coordinator.state.model;
 
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.JobCheckpoints;
+import io.cairn.coordinator.protocol.JobFiles;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.protocol.value.Hash64;
+import io.cairn.coordinator.protocol.value.HashedWithTexts;
 import io.cairn.coordinator.state.failure.RestartBudget;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.setting.CheckpointSchedule;
@@ -11,13 +18,6 @@ import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.NotStored;
 import io.cairn.coordinator.state.value.Reserved;
 import io.cairn.coordinator.state.value.RuleLevel;
-import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.protocol.JobCheckpoints;
-import io.cairn.coordinator.protocol.JobFiles;
-import io.cairn.coordinator.protocol.value.Attempt;
-import io.cairn.coordinator.protocol.value.CheckpointId;
-import io.cairn.coordinator.protocol.value.Hash64;
-import io.cairn.coordinator.protocol.value.HashedWithTexts;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

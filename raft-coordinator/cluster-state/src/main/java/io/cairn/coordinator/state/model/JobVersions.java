@@ -1,13 +1,13 @@
 package io.cairn.coordinator.state.model;
 
-import io.cairn.coordinator.state.graph.JobGraph;
-import io.cairn.coordinator.state.value.Field;
-import io.cairn.coordinator.state.value.NotStored;
-import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.JobCheckpoints;
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.protocol.value.Hash64;
+import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.value.Field;
+import io.cairn.coordinator.state.value.NotStored;
+import io.cairn.coordinator.state.value.RuleLevel;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

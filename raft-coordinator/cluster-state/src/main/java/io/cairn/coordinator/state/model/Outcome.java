@@ -1,7 +1,7 @@
 package io.cairn.coordinator.state.model;
 
-import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.protocol.value.Coded;
+import io.cairn.coordinator.state.value.Field;
 
 /** The result of applying one event of the Raft log to the replicated state. */
 public sealed interface Outcome {

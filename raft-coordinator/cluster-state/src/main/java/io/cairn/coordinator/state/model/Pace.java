@@ -1,8 +1,8 @@
 package io.cairn.coordinator.state.model;
 
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.setting.JobSettings;
 import io.cairn.coordinator.state.setting.Setting;
-import io.cairn.coordinator.protocol.CheckpointState;
 import java.util.Locale;
 
 /**

@@ -1,9 +1,9 @@
 package io.cairn.coordinator.state.model;
 
+import io.cairn.coordinator.protocol.value.Hash64;
 import io.cairn.coordinator.state.graph.Edge;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.value.Field;
-import io.cairn.coordinator.protocol.value.Hash64;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Set;

@@ -1,7 +1,5 @@
 package io.cairn.coordinator.state.model;
 
-import io.cairn.coordinator.state.member.CounterFloors;
-import io.cairn.coordinator.state.setting.JobSettings;
 import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.AbortReason;
 import io.cairn.coordinator.protocol.CheckpointState;
@@ -9,6 +7,8 @@ import io.cairn.coordinator.protocol.CheckpointTally;
 import io.cairn.coordinator.protocol.SavepointInfo;
 import io.cairn.coordinator.protocol.value.Hash64;
 import io.cairn.coordinator.protocol.value.Hashed;
+import io.cairn.coordinator.state.member.CounterFloors;
+import io.cairn.coordinator.state.setting.JobSettings;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,9 +1,9 @@
 package io.cairn.coordinator.state.model;
 
-import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.protocol.value.Hash64;
 import io.cairn.coordinator.protocol.value.HashedMap;
 import io.cairn.coordinator.protocol.value.HashedWithTexts;
+import io.cairn.coordinator.state.value.Field;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;

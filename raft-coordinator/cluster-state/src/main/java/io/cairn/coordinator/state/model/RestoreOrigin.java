@@ -1,10 +1,10 @@
 package io.cairn.coordinator.state.model;
 
 import io.cairn.api.SinceLevel;
-import io.cairn.coordinator.state.value.Field;
-import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.protocol.value.Hash64;
+import io.cairn.coordinator.state.value.Field;
+import io.cairn.coordinator.state.value.JobId;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.state.model;
 
-import io.cairn.coordinator.state.value.Text;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.value.Text;
 import java.util.regex.Pattern;
 
 /** The rules for the names and directories of savepoints. */

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.state.model;
 
-import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.protocol.value.Coded;
+import io.cairn.coordinator.state.value.Field;
 
 /** How a job is to stop. */
 public enum StopMode implements Coded {

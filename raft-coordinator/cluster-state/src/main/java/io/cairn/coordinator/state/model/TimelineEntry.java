@@ -1,10 +1,10 @@
 package io.cairn.coordinator.state.model;
 
+import io.cairn.coordinator.protocol.value.Coded;
 import io.cairn.coordinator.state.value.Editable;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.state.value.Text;
-import io.cairn.coordinator.protocol.value.Coded;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Pattern;

@@ -1,11 +1,11 @@
 package io.cairn.coordinator.state.model;
 
+import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.protocol.value.Hash64;
 import io.cairn.coordinator.state.value.Editable;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.state.value.Text;
-import io.cairn.coordinator.protocol.value.CheckpointId;
-import io.cairn.coordinator.protocol.value.Hash64;
 import org.jspecify.annotations.Nullable;
 
 /**

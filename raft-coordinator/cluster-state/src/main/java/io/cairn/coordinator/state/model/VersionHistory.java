@@ -1,9 +1,9 @@
 package io.cairn.coordinator.state.model;
 
-import io.cairn.coordinator.state.value.Field;
-import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.value.Field;
+import io.cairn.coordinator.state.value.RuleLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

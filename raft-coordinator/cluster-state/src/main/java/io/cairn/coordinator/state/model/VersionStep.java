@@ -1,8 +1,8 @@
 package io.cairn.coordinator.state.model;
 
+import io.cairn.coordinator.protocol.value.Hash64;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.RuleLevel;
-import io.cairn.coordinator.protocol.value.Hash64;
 
 /**
  * What the user's client knows about a change of a job's code, and the coordinators cannot see.

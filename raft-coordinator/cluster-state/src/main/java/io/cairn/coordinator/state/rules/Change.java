@@ -1,5 +1,8 @@
 package io.cairn.coordinator.state.rules;
 
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
@@ -7,9 +10,6 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.protocol.CheckpointStatus;
-import io.cairn.coordinator.protocol.value.CheckpointId;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,13 +1,13 @@
 package io.cairn.coordinator.state.rules;
 
-import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.model.History;
-import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.Cleanup;
 import io.cairn.coordinator.protocol.StepResult;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.History;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.value.JobId;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;

@@ -1,14 +1,14 @@
 package io.cairn.coordinator.state.rules;
 
-import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.Command;
 import io.cairn.coordinator.protocol.Decision;
 import io.cairn.coordinator.protocol.Recovery;
 import io.cairn.coordinator.protocol.StepResult;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.value.JobId;
 import java.util.List;
 
 /**

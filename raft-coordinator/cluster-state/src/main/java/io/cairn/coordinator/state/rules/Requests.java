@@ -35,7 +35,8 @@ public final class Requests {
     return kind + ":" + requestId;
   }
 
-  public static Verdict once(ClusterState state, String kind, String requestId, Supplier<Verdict> rule) {
+  public static Verdict once(
+      ClusterState state, String kind, String requestId, Supplier<Verdict> rule) {
     if (requestId.isEmpty()) {
       return Verdict.invalid(state, "the request id is empty");
     }

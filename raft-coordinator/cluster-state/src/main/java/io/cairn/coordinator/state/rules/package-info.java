@@ -1,5 +1,7 @@
 /**
- * The effect of each event, as functions from one state to the next that have no side effects. This package holds what all subjects share. Begin with {@link io.cairn.coordinator.state.rules.ProtocolSteps}.
+ * The effect of each event, as functions from one state to the next that have no side effects. This
+ * package holds what all subjects share. Begin with {@link
+ * io.cairn.coordinator.state.rules.ProtocolSteps}.
  *
  * <p>Each subject is a package, and uses only those listed above it:
  *

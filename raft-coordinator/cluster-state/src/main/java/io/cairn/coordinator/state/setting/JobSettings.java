@@ -1,7 +1,7 @@
 package io.cairn.coordinator.state.setting;
 
-import io.cairn.coordinator.state.value.Pools;
 import io.cairn.coordinator.protocol.value.Hash64;
+import io.cairn.coordinator.state.value.Pools;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;

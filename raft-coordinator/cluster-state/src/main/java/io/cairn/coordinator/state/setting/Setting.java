@@ -1,7 +1,7 @@
 package io.cairn.coordinator.state.setting;
 
-import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.protocol.value.Coded;
+import io.cairn.coordinator.state.graph.JobGraph;
 import java.util.EnumMap;
 import java.util.Map;
 

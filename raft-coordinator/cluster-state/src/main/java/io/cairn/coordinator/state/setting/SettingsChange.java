@@ -1,9 +1,9 @@
 package io.cairn.coordinator.state.setting;
 
-import io.cairn.coordinator.state.value.Field;
-import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.protocol.value.Hash64;
 import io.cairn.coordinator.protocol.value.Hashed;
+import io.cairn.coordinator.state.value.Field;
+import io.cairn.coordinator.state.value.JobId;
 import java.util.List;
 
 /**

@@ -1,12 +1,12 @@
 package io.cairn.coordinator.replication.node;
 
+import io.cairn.coordinator.replication.AppliedListener;
+import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.StateMachine;
 import io.cairn.coordinator.state.Step;
 import io.cairn.coordinator.state.event.Batch;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.Outcome;
-import io.cairn.coordinator.replication.AppliedListener;
-import io.cairn.coordinator.replication.Term;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 

@@ -2,10 +2,10 @@ package io.cairn.coordinator.replication.node;
 
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Status;
+import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.event.Batch;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.model.Outcome;
-import io.cairn.coordinator.replication.Term;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 

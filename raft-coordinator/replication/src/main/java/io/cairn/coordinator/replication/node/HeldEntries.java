@@ -1,5 +1,8 @@
 package io.cairn.coordinator.replication.node;
 
+import io.cairn.coordinator.replication.EntryKey;
+import io.cairn.coordinator.replication.HeldEntry;
+import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.event.Batch;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.MemberEvent;
@@ -7,9 +10,6 @@ import io.cairn.coordinator.state.event.MemberEvent.EventPosition;
 import io.cairn.coordinator.state.event.MemberEvent.EventsRefused;
 import io.cairn.coordinator.state.member.LeaderChange;
 import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.replication.EntryKey;
-import io.cairn.coordinator.replication.HeldEntry;
-import io.cairn.coordinator.replication.Term;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.cairn.coordinator.replication.node;
 
+import io.cairn.coordinator.protocol.snapshot.Ack;
+import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.model.Outcome;
-import io.cairn.coordinator.protocol.snapshot.Ack;
-import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

@@ -1,10 +1,10 @@
 package io.cairn.coordinator.replication.node;
 
 import com.alipay.sofa.jraft.Node;
-import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.replication.AppliedListener;
 import io.cairn.coordinator.replication.HeldEntry;
 import io.cairn.coordinator.replication.rpc.JraftAddresses;
+import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.process.Repeated;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;

@@ -1,5 +1,8 @@
 package io.cairn.coordinator.replication.node;
 
+import io.cairn.coordinator.codec.LogCodec;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.replication.RuleFailedException;
 import io.cairn.coordinator.state.event.Asked;
 import io.cairn.coordinator.state.event.Batch;
 import io.cairn.coordinator.state.event.CheckpointEvent;
@@ -7,9 +10,6 @@ import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.codec.LogCodec;
-import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.replication.RuleFailedException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

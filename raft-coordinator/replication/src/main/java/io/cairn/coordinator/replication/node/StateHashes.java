@@ -1,7 +1,7 @@
 package io.cairn.coordinator.replication.node;
 
-import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.replication.AppliedListener;
+import io.cairn.coordinator.state.model.ClusterState;
 import java.util.OptionalLong;
 
 /**

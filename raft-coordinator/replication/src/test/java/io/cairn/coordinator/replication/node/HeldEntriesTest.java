@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.replication.EntryKey;
+import io.cairn.coordinator.replication.Term;
+import io.cairn.coordinator.replication.node.HeldEntries.Committed;
 import io.cairn.coordinator.state.Samples;
 import io.cairn.coordinator.state.event.Batch;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.replication.EntryKey;
-import io.cairn.coordinator.replication.Term;
-import io.cairn.coordinator.replication.node.HeldEntries.Committed;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;

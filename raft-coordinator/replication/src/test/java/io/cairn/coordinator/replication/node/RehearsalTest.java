@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.error.RaftError;
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.replication.RuleFailedException;
+import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.Samples;
 import io.cairn.coordinator.state.Step;
 import io.cairn.coordinator.state.event.Event;
@@ -16,9 +19,6 @@ import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.protocol.CheckpointKind;
-import io.cairn.coordinator.replication.RuleFailedException;
-import io.cairn.coordinator.replication.Term;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.TreeMap;
@@ -95,7 +95,6 @@ class RehearsalTest {
 
     assertTrue(log.isEmpty());
     assertTrue(detail.contains("SubmitJob fail with IllegalStateException"), detail);
-    
   }
 
   @Test

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.replication.AppliedListener;
+import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.StateMachine;
 import io.cairn.coordinator.state.Step;
 import io.cairn.coordinator.state.event.Batch;
@@ -13,8 +15,6 @@ import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.StopMode;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.replication.AppliedListener;
-import io.cairn.coordinator.replication.Term;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;

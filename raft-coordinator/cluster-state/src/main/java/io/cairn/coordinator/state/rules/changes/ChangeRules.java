@@ -34,7 +34,8 @@ public final class ChangeRules {
   }
 
   /** Applies the consequences of an aborted checkpoint, if it is the cut of a change. */
-  public static ClusterState aborted(ClusterState state, JobId id, CheckpointState cut, AbortCause cause) {
+  public static ClusterState aborted(
+      ClusterState state, JobId id, CheckpointState cut, AbortCause cause) {
     JobChange change = JobChange.cutBy(state, state.existing(id), cut.kind());
     if (change instanceof PendingRescale rescale) {
       return RescaleSteps.cutAborted(state, rescale, cut, cause);

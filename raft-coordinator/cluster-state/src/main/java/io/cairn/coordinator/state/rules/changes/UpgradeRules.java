@@ -216,7 +216,8 @@ public final class UpgradeRules {
    * Gives the upgrade up. The old version restarts if its sources have stopped for the cut, or if
    * the new version has taken its place.
    */
-  public static ClusterState rollBack(ClusterState state, JobState job, Upgrade upgrade, String reason) {
+  public static ClusterState rollBack(
+      ClusterState state, JobState job, Upgrade upgrade, String reason) {
     boolean switched = upgrade.status() == UpgradeStatus.STARTING;
     boolean halted = upgrade.status() == UpgradeStatus.CUTTING && job.status() == JobStatus.RUNNING;
     AbortCause cause = AbortCause.of(AbortReason.NEWER_ATTEMPT, "not upgraded: " + reason);

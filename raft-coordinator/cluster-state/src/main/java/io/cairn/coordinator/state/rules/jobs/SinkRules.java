@@ -56,7 +56,8 @@ public final class SinkRules {
    * Records that the job's final checkpoint has completed. The job then waits for the sinks to
    * confirm it.
    */
-  public static ClusterState finalCompleted(ClusterState state, JobId id, CheckpointState completed) {
+  public static ClusterState finalCompleted(
+      ClusterState state, JobId id, CheckpointState completed) {
     JobState job = state.existing(id);
     AttemptState attempt = job.attempt();
     if (!completed.kind().endsJob()

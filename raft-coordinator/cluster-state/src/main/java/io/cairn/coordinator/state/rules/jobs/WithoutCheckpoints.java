@@ -43,7 +43,8 @@ public final class WithoutCheckpoints {
   }
 
   /** Returns the refusal of an upgrade, or null if these rules allow it. */
-  public static @Nullable Verdict refusal(ClusterState state, JobState job, UpgradeRequest request) {
+  public static @Nullable Verdict refusal(
+      ClusterState state, JobState job, UpgradeRequest request) {
     JobGraph graph = job.spec().graph();
     // A job that does not run has already lost its state.
     if (graph.beginsAgain()

@@ -37,7 +37,8 @@ public final class Forgetting {
    * @param origin the job from which the new one starts, or null
    * @return null if there are too many jobs that cannot be forgotten
    */
-  public static @Nullable ClusterState makeRoom(ClusterState state, String name, @Nullable JobId origin) {
+  public static @Nullable ClusterState makeRoom(
+      ClusterState state, String name, @Nullable JobId origin) {
     ClusterState next = state;
     while (next.jobs().size() >= next.limits().jobs()) {
       JobState job = choose(next, origin);

@@ -117,7 +117,8 @@ public record NameHistory(
    * not restarted since. The next job then commits the transactions in the savepoint. A restart
    * rolls them back.
    */
-  public static boolean continuesExactly(ClusterState state, JobState job, CheckpointState checkpoint) {
+  public static boolean continuesExactly(
+      ClusterState state, JobState job, CheckpointState checkpoint) {
     CommittedOutput output = outputOf(state, job);
     int order =
         output == null || !output.isOf(state.clusterId(), job.id())
