@@ -54,7 +54,10 @@ public final class RecordCodec {
    */
   static <R> R decode(Class<R> type, byte[] message) {
     try {
-      return type.cast(RecordFormat.of(type).read(CodedInputStream.newInstance(message)));
+      Object stored =
+          RecordFormat.of(StandIn.storedType(type)).read(CodedInputStream.newInstance(message));
+      StandIn other = StandIn.of(type);
+      return type.cast(other == null ? stored : other.from().apply(stored));
     } catch (IOException e) {
       throw new IllegalArgumentException("not a message: " + e.getMessage(), e);
     }
