@@ -114,7 +114,8 @@ final class SimulatedAttempt implements TaskDirectories, TaskListener {
                       deploy.getTransactionsCommitted())
                   .inRollback(deploy.getChange().getRollback()),
               deploy.getFormatLevel(),
-              Map.of());
+              Map.of(),
+              deploy.getSpec().getName());
       tasks = new SteppedAttempt(spec, host.resources(), this, this);
       IntStream.range(0, plan.tasks()).forEach(this::running);
       tasks.start(wallMillis);

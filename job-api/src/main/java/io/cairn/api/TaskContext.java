@@ -34,6 +34,15 @@ public interface TaskContext {
   long jobId();
 
   /**
+   * Returns the name of the job, or an empty string outside a cluster. Two jobs of one name never
+   * run at the same time.
+   */
+  @Internal
+  default String jobName() {
+    return "";
+  }
+
+  /**
    * Returns the number of this attempt to run the job. It grows with each restart, so it can make
    * file names unique.
    */

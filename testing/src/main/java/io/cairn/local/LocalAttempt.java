@@ -172,7 +172,8 @@ public final class LocalAttempt implements AutoCloseable {
             0,
             withWholeJob(inherited, run.directory()),
             FormatLevel.NEWEST,
-            Map.of());
+            Map.of(),
+            "");
     tasks =
         new AttemptRuntime(
             spec,

@@ -124,7 +124,8 @@ public record LocalCheck(List<String> refusals, List<String> findings, Set<Strin
         0,
         inherited,
         FormatLevel.NEWEST,
-        Map.of());
+        Map.of(),
+        "");
   }
 
   /**

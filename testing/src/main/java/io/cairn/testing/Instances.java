@@ -125,7 +125,8 @@ final class Instances<C extends TaskCode> {
             0,
             start.inherited(),
             FormatLevel.NEWEST,
-            Map.of());
+            Map.of(),
+            "");
     Instances<C> made = new Instances<>();
     try {
       for (int instance = 0; instance < start.parallelism(); instance++) {

@@ -105,7 +105,8 @@ public final class SteppedJob implements AutoCloseable {
             0,
             inherited,
             FormatLevel.NEWEST,
-            Map.of());
+            Map.of(),
+            "");
     SteppedAttempt started = new SteppedAttempt(spec, resources, running, running);
     try {
       started.start(nowMillis);

@@ -1,14 +1,15 @@
 package io.cairn.api.files;
 
+import io.cairn.api.TaskContext;
+import io.cairn.api.files.TaskMarks.Mark;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,58 +21,58 @@ import org.jspecify.annotations.Nullable;
  * after the pending files have been seen, and before they are moved. A file that is no longer
  * pending is thus committed if a mark covers it, and lost otherwise.
  *
- * <p>Old marks give way to a <em>horizon</em>, up to which every attempt counts as committed. See
- * docs/internals/formats.md. Only one thread may use an instance at a time.
+ * <p>Old marks give way to a <em>horizon</em>, up to which every attempt counts as committed.
+ * {@link TaskMarks} has the rules, and docs/internals/formats.md the names. Only one thread may use
+ * an instance at a time.
  */
 final class CommitMarks {
   static final String DIRECTORY = "_commits";
 
-  /** A task keeps the marks of so many attempts, and one horizon. */
-  static final int KEPT = 8;
-
-  private static final long HORIZON = Long.MAX_VALUE;
-  private static final Pattern NAME =
-      Pattern.compile("job-(\\d{1,18})\\.(\\d{1,18})\\.(\\d{1,18}|and-older)");
-  private static final Comparator<Mark> BY_ATTEMPT =
-      Comparator.comparingLong(Mark::job).thenComparingLong(Mark::attempt);
-
-  private record Mark(String task, long job, long attempt, long sequence) {
-    static Mark of(SinkFileName file) {
-      SinkFileName.Owner owner = file.owner();
-      return new Mark(
-          DIRECTORY + "/" + owner.cluster() + "." + owner.operatorId() + "." + owner.instance(),
-          owner.jobId(),
-          file.attempt(),
-          file.sequence());
-    }
-
+  /** A mark, and the directory of its task. */
+  private record Placed(String task, Mark mark) {
     String path() {
-      return task
-          + "/job-"
-          + job
-          + "."
-          + attempt
-          + "."
-          + (sequence == HORIZON ? "and-older" : sequence);
+      return task + "/" + mark.fileName();
     }
 
-    boolean covers(Mark other) {
-      int order = BY_ATTEMPT.compare(this, other);
-      return task.equals(other.task)
-          && (sequence == HORIZON ? order >= 0 : order == 0 && sequence >= other.sequence);
+    boolean includes(Placed other) {
+      return task.equals(other.task) && mark.includes(other.mark);
     }
   }
 
   private final BlobStore store;
   private final String directory;
+  private final SinkFileName.Owner owner;
+  private final Mark label;
+  private boolean labelled;
 
   /** The mark that this instance has written last. */
-  private @Nullable Mark last;
+  private @Nullable Placed last;
 
   /** Creates an instance for a sink's store, whose name is for messages. */
-  CommitMarks(BlobStore store, String directory) {
+  CommitMarks(BlobStore store, String directory, TaskContext context) {
     this.store = store;
     this.directory = directory;
+    this.owner = SinkFileName.Owner.of(context);
+    // A job whose name is unknown has no predecessors. No real name has a blank.
+    String name = context.jobName().isEmpty() ? "job " + context.jobId() : context.jobName();
+    String hash = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
+    this.label =
+        new Mark(TaskMarks.Kind.LABEL, owner.jobId(), context.attempt(), 0, hash.replace("-", ""));
+  }
+
+  private static String taskOf(SinkFileName.Owner owner) {
+    return DIRECTORY + "/" + owner.cluster() + "." + owner.operatorId() + "." + owner.instance();
+  }
+
+  /**
+   * Leaves the job's label, so that no horizon of another job covers this task's files. Call it
+   * before a checkpoint can name such a file.
+   */
+  void label() throws IOException {
+    if (!labelled && !stored(taskOf(owner)).hasLabel(owner.jobId())) {
+      create(store, new Placed(taskOf(owner), label).path());
+    }
+    labelled = true;
   }
 
   /** Returns the path of a file in {@code pending/}, given its path below {@code committed/}. */
@@ -87,9 +88,9 @@ final class CommitMarks {
     return TransactionalFileSink.COMMITTED + "/" + file;
   }
 
-  private static Mark markOf(String file) throws NoSuchFileException {
+  private static Placed markOf(String file) throws NoSuchFileException {
     return SinkFileName.parse(nameOf(file))
-        .map(Mark::of)
+        .map(name -> new Placed(taskOf(name.owner()), Mark.of(name)))
         .orElseThrow(
             () ->
                 new NoSuchFileException(
@@ -98,10 +99,10 @@ final class CommitMarks {
 
   /** Returns whether a file is pending or has been committed. The order is that of its life. */
   boolean knows(String file) throws IOException {
-    Mark mark = markOf(file);
+    Placed mark = markOf(file);
     return store.exists(pending(file))
         || store.exists(committed(file))
-        || stored(mark.task()).stream().anyMatch(one -> one.covers(mark));
+        || stored(mark.task()).covers(mark.mark());
   }
 
   /**
@@ -111,13 +112,13 @@ final class CommitMarks {
    * @throws NoSuchFileException if one of them is lost
    */
   void commit(List<String> files) throws IOException {
-    Mark newest = null;
+    Placed newest = null;
     for (String file : files) {
-      Mark mark = markOf(file);
+      Placed mark = markOf(file);
       if (!knows(file)) {
         throw lost(file, mark);
       }
-      newest = newest != null && newest.covers(mark) ? newest : mark;
+      newest = newest != null && newest.includes(mark) ? newest : mark;
     }
     if (newest == null) {
       return;
@@ -149,8 +150,8 @@ final class CommitMarks {
     }
   }
 
-  private void tidyUp(Mark newest) throws IOException {
-    if (last == null || !newest.covers(last)) {
+  private void tidyUp(Placed newest) throws IOException {
+    if (last == null || !newest.includes(last)) {
       prune(newest.task());
     } else if (!newest.equals(last) && !store.delete(last.path())) {
       prune(newest.task()); // Another mark has replaced the last one, and may cover this one too.
@@ -159,44 +160,25 @@ final class CommitMarks {
   }
 
   private void prune(String task) throws IOException {
-    List<Mark> all = new ArrayList<>(stored(task));
-    List<Mark> attempts =
-        all.stream()
-            .filter(one -> one.sequence() != HORIZON && !isRedundant(one, all))
-            .sorted(BY_ATTEMPT.reversed())
-            .toList();
-    if (attempts.size() > KEPT) {
-      Mark horizon =
-          new Mark(task, attempts.get(KEPT).job(), attempts.get(KEPT).attempt(), HORIZON);
-      create(store, horizon.path());
-      all.add(horizon);
+    TaskMarks marks = stored(task);
+    // In another cluster, the id and the name of this job mean nothing.
+    boolean isOwnCluster = task.startsWith(DIRECTORY + "/" + owner.cluster() + ".");
+    Optional<Mark> horizon = isOwnCluster ? marks.nextHorizon(label) : Optional.empty();
+    if (horizon.isPresent()) {
+      create(store, new Placed(task, horizon.get()).path());
+      marks = marks.with(horizon.get());
     }
-    for (Mark mark : all) {
-      if (isRedundant(mark, all)) {
-        store.delete(mark.path());
-      }
+    for (Mark mark : marks.redundant(label)) {
+      store.delete(new Placed(task, mark).path());
     }
   }
 
-  private static boolean isRedundant(Mark mark, List<Mark> all) {
-    return all.stream().anyMatch(other -> !other.equals(mark) && other.covers(mark));
+  private TaskMarks stored(String task) throws IOException {
+    return new TaskMarks(
+        store.list(task).stream().flatMap(file -> Mark.parse(file.name()).stream()).toList());
   }
 
-  private List<Mark> stored(String task) throws IOException {
-    return store.list(task).stream()
-        .map(file -> NAME.matcher(file.name()))
-        .filter(Matcher::matches)
-        .map(
-            name ->
-                new Mark(
-                    task,
-                    Long.parseLong(name.group(1)),
-                    Long.parseLong(name.group(2)),
-                    name.group(3).equals("and-older") ? HORIZON : Long.parseLong(name.group(3))))
-        .toList();
-  }
-
-  private NoSuchFileException lost(String file, Mark mark) {
+  private NoSuchFileException lost(String file, Placed mark) {
     return new NoSuchFileException(
         "transaction " + file,
         null,

@@ -182,7 +182,7 @@ public final class TransactionalFileSink<T>
     attempt = context.attempt();
     standsFor = context::standsFor;
     store = context.openBlobStore(directory);
-    marks = new CommitMarks(store, directory.toString());
+    marks = new CommitMarks(store, directory.toString(), context);
     try {
       OperatorState<String> directories =
           context.operatorState(
@@ -253,7 +253,7 @@ public final class TransactionalFileSink<T>
     for (String before : older) {
       if (!before.equals(directory.toString()) && context != null) {
         try (BlobStore store = context.openBlobStore(URI.create(before))) {
-          CommitMarks there = new CommitMarks(store, before);
+          CommitMarks there = new CommitMarks(store, before, context);
           if (there.knows(transaction.get(0))) {
             there.commit(transaction);
             found = true;
@@ -328,6 +328,9 @@ public final class TransactionalFileSink<T>
     }
     byte[] transaction = describe(ended);
     ended.clear();
+    if (spool == null) {
+      marks().label();
+    }
     return Optional.of(transaction);
   }
 
@@ -335,6 +338,7 @@ public final class TransactionalFileSink<T>
   public void persist(byte[] transaction) throws IOException {
     Spool local = spool;
     if (local != null) {
+      marks().label();
       for (String name : names(transaction)) {
         local.send(CommitMarks.nameOf(name), opened(), CommitMarks.pending(name));
       }

@@ -127,7 +127,8 @@ final class AttemptPreparation {
             deploy.getChange().getRollback(),
             deploy.getKeepLaterTransactions()),
         FormatLevel.told(deploy.getFormatLevel()),
-        badRecordPolicies());
+        badRecordPolicies(),
+        deploy.getSpec().getName());
   }
 
   /** A job from another store has the code that wrote its checkpoint, and needs only its own. */

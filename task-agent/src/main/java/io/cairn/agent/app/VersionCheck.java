@@ -215,7 +215,8 @@ final class VersionCheck {
         new InheritedStates(true, Set.copyOf(check.getDroppedStatesList()))
             .inRollback(check.getChange().getRollback()),
         check.getFormatLevel(),
-        Map.of());
+        Map.of(),
+        "");
   }
 
   private OperatorCheck check(

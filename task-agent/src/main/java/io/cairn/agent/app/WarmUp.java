@@ -206,7 +206,8 @@ final class WarmUp {
           0,
           InheritedStates.KEPT,
           FormatLevel.NEWEST,
-          Map.of());
+          Map.of(),
+          "");
     }
 
     @Override

@@ -25,6 +25,7 @@ import java.util.Map;
  *     nothing that needs a newer version
  * @param badRecords the bad-record policies that a user has set, by operator id; they override the
  *     policies in the job's code
+ * @param jobName the name of the job, or empty outside a cluster
  */
 public record AttemptSpec(
     String clusterId,
@@ -38,7 +39,8 @@ public record AttemptSpec(
     int region,
     InheritedStates inherited,
     int formatLevel,
-    Map<String, BadRecordPolicy> badRecords) {
+    Map<String, BadRecordPolicy> badRecords,
+    String jobName) {
 
   public AttemptSpec {
     places = List.copyOf(places);

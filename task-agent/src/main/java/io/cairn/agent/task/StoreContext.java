@@ -250,6 +250,11 @@ public final class StoreContext implements KeyedContext {
   }
 
   @Override
+  public String jobName() {
+    return identity.spec().jobName();
+  }
+
+  @Override
   public long jobId() {
     return identity.spec().jobId();
   }

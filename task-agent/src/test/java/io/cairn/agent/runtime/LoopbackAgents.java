@@ -86,7 +86,8 @@ final class LoopbackAgents implements AutoCloseable {
             0,
             InheritedStates.KEPT,
             FormatLevel.NEWEST,
-            Map.of());
+            Map.of(),
+            "");
     List<AttemptRuntime> runtimes = new ArrayList<>();
     for (int i = 0; i < planes.size(); i++) {
       runtimes.add(

@@ -54,7 +54,8 @@ class TaskMetersTest {
             0,
             InheritedStates.KEPT,
             FormatLevel.NEWEST,
-            Map.of()),
+            Map.of(),
+            ""),
         0);
   }
 

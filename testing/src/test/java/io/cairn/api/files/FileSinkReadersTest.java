@@ -76,7 +76,7 @@ class FileSinkReadersTest {
   @Test
   void everyOldCheckpointRestoresWithoutItsFilesAndTheProofStaysSmall() throws IOException {
     List<byte[]> all = new ArrayList<>();
-    for (int attempt = 1; attempt <= 3 * CommitMarks.KEPT; attempt++) {
+    for (int attempt = 1; attempt <= 3 * TaskMarks.KEPT; attempt++) {
       try (TransactionalFileSink<String> sink = open(attempt, all.toArray(byte[][]::new))) {
         for (String line : List.of("a", "b")) {
           all.add(prepare(sink, line));
@@ -84,7 +84,8 @@ class FileSinkReadersTest {
           assertEquals(List.of(line), take());
         }
       }
-      assertEquals(Math.min(attempt, CommitMarks.KEPT + 1), files("_commits").size());
+      int marksAndLabel = Math.min(attempt, TaskMarks.KEPT + 1) + 1;
+      assertEquals(marksAndLabel, files("_commits").size());
     }
   }
 
@@ -127,7 +128,7 @@ class FileSinkReadersTest {
       begun = prepare(sink, "a");
       assertThrows(IOException.class, () -> sink.commit(begun));
     }
-    assertEquals(1, files("_commits").size());
+    assertTrue(Files.exists(directory.resolve("_commits/31f0c2aa.out-1.0/job-7.1.0")));
     Files.delete(obstacle);
     open(2, begun).close();
     assertEquals(List.of("a"), take());
@@ -143,13 +144,90 @@ class FileSinkReadersTest {
     assertEquals(List.of(), take());
   }
 
+  private TransactionalFileSink<String> openIn(
+      String name, long job, long attempt, byte[]... prepared) throws IOException {
+    FakeTaskContext context =
+        new FakeTaskContext() {
+          @Override
+          public String jobName() {
+            return name;
+          }
+        };
+    TransactionalFileSink<String> sink = sink();
+    sink.open(context.inJob(job).inAttempt(attempt));
+    sink.restore(List.of(prepared));
+    return sink;
+  }
+
+  /** Runs an attempt that commits one file, which a reader then takes. */
+  private byte[] commitOne(String name, long job, long attempt) throws IOException {
+    try (TransactionalFileSink<String> sink = openIn(name, job, attempt)) {
+      byte[] prepared = prepare(sink, "a");
+      sink.commit(prepared);
+      assertEquals(List.of("a"), take());
+      return prepared;
+    }
+  }
+
+  private byte[] loseOne(String name, long job, long attempt) throws IOException {
+    try (TransactionalFileSink<String> sink = openIn(name, job, attempt)) {
+      byte[] prepared = prepare(sink, "b");
+      Files.delete(files("pending").get(0));
+      return prepared;
+    }
+  }
+
   @Test
-  void theGoldenMarksCoverTheirFiles() throws Exception {
-    for (String mark :
-        Files.readAllLines(Path.of(getClass().getResource("commit-marks-v1.txt").toURI()))) {
+  void theRestartsOfANeighbourNeitherHideALossNorDeleteAProof() throws IOException {
+    byte[] committed = commitOne("shop", 2, 1);
+    byte[] lost = loseOne("shop", 2, 2);
+    for (int attempt = 1; attempt <= 2 * TaskMarks.KEPT; attempt++) {
+      var unused = commitOne("neighbour", 3, attempt);
+    }
+    openIn("shop", 2, 3, committed).close();
+    assertThrows(NoSuchFileException.class, () -> openIn("shop", 2, 3, lost));
+    assertThrows(NoSuchFileException.class, () -> openIn("shop", 4, 1, lost));
+    assertThrows(NoSuchFileException.class, () -> openIn("neighbour", 5, 1, lost));
+  }
+
+  @Test
+  void jobsOfOneNameShareTheirProofWhichStaysSmall() throws IOException {
+    List<byte[]> all = new ArrayList<>();
+    for (int job = 1; job <= 5 * TaskMarks.KEPT; job++) {
+      all.add(commitOne(job % 2 == 0 ? "shop" : "neighbour", job, 1));
+    }
+    assertEquals(2 * 18, files("_commits").size());
+    openIn("copy", 99, 1, all.toArray(byte[][]::new)).close();
+    assertEquals(List.of(), take());
+  }
+
+  @Test
+  void aHorizonOfAnOlderReleaseCoversOnlyWhatANeighbourWroteBeforeTheUpgrade() throws Exception {
+    createMarks("commit-marks-v1.txt");
+    byte[] lost = loseOne("shop", 6, 51);
+    openIn("shop", 6, 52, "job-6.out-1.0.50.7.31f0c2aa5be07d94.txt".getBytes(UTF_8)).close();
+    assertThrows(NoSuchFileException.class, () -> openIn("shop", 6, 52, lost));
+  }
+
+  private void createMarks(String golden) throws Exception {
+    for (String mark : Files.readAllLines(Path.of(getClass().getResource(golden).toURI()))) {
       Files.createDirectories(directory.resolve(mark).getParent());
       Files.createFile(directory.resolve(mark));
     }
+  }
+
+  @Test
+  void theGoldenHorizonOfANameCoversItsPredecessorButNotItsNeighbour() throws Exception {
+    createMarks("commit-marks-v2.txt");
+    open(9, "job-4.out-1.0.50.7.31f0c2aa5be07d94.txt".getBytes(UTF_8)).close();
+    assertThrows(
+        NoSuchFileException.class,
+        () -> open(9, "job-6.out-1.0.1.7.31f0c2aa5be07d94.txt".getBytes(UTF_8)));
+  }
+
+  @Test
+  void theGoldenMarksCoverTheirFiles() throws Exception {
+    createMarks("commit-marks-v1.txt");
     open(
             9,
             "job-6.out-1.0.50.7.31f0c2aa5be07d94.txt".getBytes(UTF_8),
