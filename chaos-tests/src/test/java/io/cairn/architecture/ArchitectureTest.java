@@ -433,7 +433,7 @@ class ArchitectureTest {
             .resideOutsideOfPackage("io.cairn.protocol.v1..")
             .should()
             .haveNameMatching(".*(Manager|Util|Utils|Helper|Impl|Base|Common)$"),
-        "name what it does, by the words of docs/architecture.md");
+        "name what it does, by the words of docs/internals/words.md");
   }
 
   private static void check(ArchRule rule, String wayOut) {

@@ -84,7 +84,7 @@ class ManualTermsTest {
       String prose = CODE.matcher(Files.readString(page)).replaceAll("_").replaceAll("\\s+", " ");
       found.addAll(matches(DIALECT, page, prose));
     }
-    assertEquals(List.of(), found, "use the words of docs/architecture.md");
+    assertEquals(List.of(), found, "use the words of docs/internals/words.md");
   }
 
   @Test

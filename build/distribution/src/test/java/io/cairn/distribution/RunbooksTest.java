@@ -16,9 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Whatever the manual tells step by step is done by a test, which docs/internals/testing.md names.
- */
+/** Whatever the manual tells step by step is done by a test, which chaos-tests/README.md names. */
 class RunbooksTest {
   private static final Path ROOT = Path.of("../..");
   private static final List<String> MANUAL =
@@ -31,10 +29,10 @@ class RunbooksTest {
   }
 
   private static String table() throws IOException {
-    String testing = text("internals/testing.md");
-    int begin = testing.indexOf("## Which test follows which runbook");
-    assertTrue(begin >= 0, "docs/internals/testing.md has the table of runbooks");
-    return testing.substring(begin, testing.indexOf("\n## ", begin + 1));
+    String page = Files.readString(ROOT.resolve("chaos-tests/README.md"), UTF_8);
+    int begin = page.indexOf("## Which test follows which runbook");
+    assertTrue(begin >= 0, "chaos-tests/README.md ends with the table of runbooks");
+    return page.substring(begin);
   }
 
   @Test
@@ -47,7 +45,7 @@ class RunbooksTest {
         if (section.contains("\n1. ")) {
           runbooks++;
           String place = file + "#" + anchor(section);
-          if (!table.contains("(../" + place + ")")) {
+          if (!table.contains("(../docs/" + place + ")")) {
             untested.add(place);
           }
         }

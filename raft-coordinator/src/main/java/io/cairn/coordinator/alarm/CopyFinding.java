@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * A problem that a job's standbys or its move have at this moment. {@link CopyTroubles} raises an
  * alarm if the problem lasts. This class has no side effects.
  *
- * <p>The table of words in docs/architecture.md defines standbys and moves.
+ * <p>The page docs/internals/words.md defines standbys and moves.
  *
  * @param next the remedy
  * @param uncopiedBytes the bytes left to download if the finding is about a standby's initial

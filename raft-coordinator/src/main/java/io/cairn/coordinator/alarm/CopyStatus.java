@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the leader knows about the standbys of one job, and about its move. The table of words in
- * docs/architecture.md defines standbys and moves. The API, the alarms and the metrics all read
+ * What the leader knows about the standbys of one job, and about its move. The page
+ * docs/internals/words.md defines standbys and moves. The API, the alarms and the metrics all read
  * this class, so that they agree.
  *
  * <p>The leader renews the {@link CopyBoard} a moment after the replicated state has changed. So

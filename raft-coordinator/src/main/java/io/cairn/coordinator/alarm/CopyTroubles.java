@@ -16,7 +16,7 @@ import java.util.function.Function;
  * every takeover, so a {@link CopyFinding} becomes a warning only if it lasts. Only the leader has
  * these warnings. This class is not thread-safe.
  *
- * <p>The table of words in docs/architecture.md defines standbys and moves.
+ * <p>The page docs/internals/words.md defines standbys and moves.
  */
 public final class CopyTroubles {
   /** The kinds of alarm that this class raises. */

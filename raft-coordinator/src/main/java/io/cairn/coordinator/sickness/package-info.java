@@ -5,6 +5,12 @@
  * <p>This package has no clock, no thread and no I/O, so the simulator runs it unchanged. It must
  * not know how evidence is gathered, or how tasks are placed. Begin reading at {@link
  * io.cairn.coordinator.sickness.Judgement}.
+ *
+ * <p>Each process probes itself and its links, with {@code Prober} and {@code LinkProbes}. On the
+ * leader, {@code Examiner} gathers that evidence, with {@code UploadStalls} and {@code
+ * FailurePlaces}. Placement reads the resulting {@code Diagnosis}, and {@code HealthDuties}
+ * proposes exclusions and evictions, which the state machine bounds. {@code SicknessWatch} and
+ * {@code Abdication} make a sick leader hand over or halt.
  */
 @NullMarked
 package io.cairn.coordinator.sickness;

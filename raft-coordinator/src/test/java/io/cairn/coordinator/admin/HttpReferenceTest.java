@@ -98,8 +98,8 @@ class HttpReferenceTest {
     Set<String> fields = new TreeSet<>();
     collectFields(api.document().path("components"), fields);
     collectFields(api.document().path("paths"), fields);
-    Set<String> named = found("`([a-z]+[A-Z][a-zA-Z]*)`");
-    assertTrue(named.size() > 10, named.toString());
+    Set<String> named = found("[`.]([a-z]+[A-Z][a-zA-Z]*)`");
+    assertTrue(named.containsAll(Set.of("requestId", "restartLoop")), named.toString());
     named.removeAll(fields);
     assertEquals(Set.of(), named, "docs/openapi.yaml has no such fields");
   }

@@ -5,6 +5,24 @@
  * <p>Only this package and its subpackages store data in RocksDB. It produces snapshots, which are
  * lists of files. It must not depend on the code that runs tasks, manages jobs or coordinates
  * checkpoints. Begin reading at {@link io.cairn.storage.state.KeyedStateStore}.
+ *
+ * <p>A call into RocksDB costs more than all other work for a record. Changes therefore wait in
+ * these layers, which a snapshot flushes from the top down. {@code ObjectCache} and {@code
+ * KeyGroupQueue} belong to the runner of Flink jobs.
+ *
+ * <pre>
+ *   Cairn's API           Flink: copies       Flink: objects    Flink: timers
+ *        |                      |              ObjectCache      KeyGroupQueue
+ *        |                      |                   |                 |
+ *   StateFamily                 +------------- RowTable --------------+
+ *   absent rows: WrittenSpans                  absent rows: KeyFilter
+ *        |                                     small maps: PrefixCache
+ *        +-------------- RowCache ------------------+
+ *                           |       rows as bytes, one cache for each state
+ *                      WriteBuffer  sorted batches
+ *                           |
+ *                        RocksDB    memtables and block cache
+ * </pre>
  */
 @NullMarked
 package io.cairn.storage.state;

@@ -12,8 +12,8 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * Renders the fields {@code standby} and {@code move} of a job. The table of words in
- * docs/architecture.md defines standbys and moves. This class has no side effects.
+ * Renders the fields {@code standby} and {@code move} of a job. The page docs/internals/words.md
+ * defines standbys and moves. This class has no side effects.
  */
 final class CopyLines {
   /**

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The sessions read the board to tell agents what to follow, and the HTTP API reads it to show the
  * standbys. This class is thread-safe.
  *
- * <p>The table of words in docs/architecture.md defines standbys and moves.
+ * <p>The page docs/internals/words.md defines standbys and moves.
  */
 public final class CopyBoard {
   private volatile @Nullable Map<JobId, JobCopies> jobs;

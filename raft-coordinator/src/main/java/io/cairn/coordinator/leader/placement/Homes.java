@@ -26,7 +26,7 @@ import java.util.TreeMap;
  * the load evenly instead. The exception is a job whose files are missing from the blob store,
  * because a local copy of the state may then be the only copy.
  *
- * <p>The table of words in docs/architecture.md defines standbys and moves.
+ * <p>The page docs/internals/words.md defines standbys and moves.
  */
 public final class Homes {
   /** How strongly a chain is tied to its home. Stronger ties get their slots first. */

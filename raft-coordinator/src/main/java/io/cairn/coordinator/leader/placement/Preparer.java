@@ -31,9 +31,8 @@ import org.jspecify.annotations.Nullable;
  * Keeps the leader's {@link Preparations} up to date during one term, and publishes them on the
  * {@link CopyBoard}. Only the leader's thread may use this class.
  *
- * <p>The preparations include standbys and moves. The table of words in docs/architecture.md
- * defines standbys and moves. The agents that copy a job's state for either purpose are the job's
- * <em>copiers</em>.
+ * <p>The preparations include standbys and moves. The page docs/internals/words.md defines standbys
+ * and moves. The agents that copy a job's state for either purpose are the job's <em>copiers</em>.
  */
 public final class Preparer {
   /**

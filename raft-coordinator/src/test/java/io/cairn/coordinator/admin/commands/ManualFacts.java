@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class ManualFacts {
   static final String FORMATS = "docs/internals/formats.md";
   static final String CONFIGURATION = "docs/configuration.md";
-  static final String ARCHITECTURE = "docs/architecture.md";
+  static final String PRODUCTION = "docs/production.md";
   static final String OPERATIONS = "docs/operations.md";
   static final String CHANGELOG = "CHANGELOG.md";
 
@@ -151,7 +151,7 @@ final class ManualFacts {
 
   /** Checks the rows of the table of limits, which are given by their first column. */
   ManualFacts limits(Map<String, Long> limits) {
-    limits.forEach((name, value) -> number(ARCHITECTURE, "| " + name + " | # |", value));
+    limits.forEach((name, value) -> number(PRODUCTION, "| " + name + " | # |", value));
     return this;
   }
 

@@ -1,10 +1,10 @@
 package io.cairn.coordinator.admin.commands;
 
-import static io.cairn.coordinator.admin.commands.ManualFacts.ARCHITECTURE;
 import static io.cairn.coordinator.admin.commands.ManualFacts.CHANGELOG;
 import static io.cairn.coordinator.admin.commands.ManualFacts.CONFIGURATION;
 import static io.cairn.coordinator.admin.commands.ManualFacts.FORMATS;
 import static io.cairn.coordinator.admin.commands.ManualFacts.OPERATIONS;
+import static io.cairn.coordinator.admin.commands.ManualFacts.PRODUCTION;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -60,8 +60,8 @@ class ManualFactsTest {
     assertFound(CONFIGURATION, "`retained` \\| \\d+", "`retained` | 77", "default of retained");
     assertFound(CONFIGURATION, "from 1 to 4\\.", "from 1 to 5.", "maximum of maxConcurrent");
     assertFound(CONFIGURATION, "\\| `maxRestarts` \\|", "| |", "maxRestarts must stand once");
-    assertFound(ARCHITECTURE, "operators in a job \\| \\d+", "operators in a job | 7", "but 7");
-    assertFound(ARCHITECTURE, "tasks in a job \\|", "tasks |", "lacks the phrase");
+    assertFound(PRODUCTION, "operators in a job \\| \\d+", "operators in a job | 7", "but 7");
+    assertFound(PRODUCTION, "tasks in a job \\|", "tasks |", "lacks the phrase");
   }
 
   /** Plants a mistake in a copy of a page, and expects a contradiction that has these words. */
@@ -88,8 +88,8 @@ class ManualFactsTest {
         .levelsOfFeatures()
         .defaults(defaults)
         .limits(limits())
-        .number(ARCHITECTURE, "one of # groups by default", plain.graph().keyGroups())
-        .number(ARCHITECTURE, "refer to only # segments", SnapshotHandle.MAX_SEGMENTS)
+        .number("docs/concepts.md", "**key groups**, # by default", plain.graph().keyGroups())
+        .number(PRODUCTION, "refer to only # segments", SnapshotHandle.MAX_SEGMENTS)
         .number(CONFIGURATION, "keeps the last # changes", SettingsHistory.MAX_CHANGES)
         .number("docs/dead-letters.md", "more than # bad records", BadRecordOverride.DEFAULT_LIMIT)
         .number(

@@ -8,6 +8,12 @@
  * stored, or of how operator coordinators run.
  *
  * <p>Begin reading at {@link io.cairn.flink.adapter.task.Subtask}.
+ *
+ * <p>Flink's mailbox model is the specification of a task. The control task's events and notices
+ * travel as replies, which backpressure does not delay, and become mail. The announcement of a
+ * checkpoint travels in order with them, and tells a subtask which events precede its snapshot. The
+ * subtasks' events and requests go back on feedback channels. Neither direction is in a snapshot. A
+ * {@code SourceFunction} runs its chain on its own thread, under the checkpoint lock.
  */
 @NullMarked
 package io.cairn.flink.adapter.task;
