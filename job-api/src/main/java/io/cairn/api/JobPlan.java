@@ -146,6 +146,14 @@ public record JobPlan(
     return nodes.get(0).code() instanceof OperatorCode.OfBare;
   }
 
+  /**
+   * Returns whether an operator must process all records before a barrier, because they could not
+   * be restored in the order of their keys at another parallelism.
+   */
+  public boolean needsAlignedInput(int node) {
+    return KeyOrder.needsAlignedInput(this, node);
+  }
+
   /** Returns the number of tasks in the job. */
   public int tasks() {
     return firstTask(nodes.size());

@@ -56,6 +56,32 @@ final class KeyOrder {
     return kept;
   }
 
+  /**
+   * Returns whether a checkpoint must hold no unprocessed records of an operator.
+   *
+   * <p>At another parallelism, the newer records of a key take another path to the sink. A restored
+   * record stays ahead of them only if it goes to the task that they will pass. That task is known
+   * only behind a {@code keyBy}. Not even the key of a sink tells it, because the edge into the
+   * sink becomes a forward edge at an equal parallelism.
+   */
+  static boolean needsAlignedInput(JobPlan plan, int node) {
+    Set<Integer> ordered = new HashSet<>();
+    for (int index = plan.edges().size() - 1; index >= 0; index--) {
+      JobPlan.Edge<?> edge = plan.edges().get(index);
+      JobPlan.Node receiver = plan.nodes().get(edge.to());
+      boolean isOutput = outputKey(receiver).isPresent();
+      boolean scatters =
+          edge.partitioning() == Partitioning.REBALANCE && receiver.parallelism() > 1;
+      if ((isOutput || ordered.contains(edge.to())) && !scatters && !edge.isBroadcast()) {
+        if (edge.to() == node && (isOutput || edge.keyBy().isEmpty())) {
+          return true;
+        }
+        ordered.add(edge.from());
+      }
+    }
+    return false;
+  }
+
   private static Optional<KeyBy<?, ?>> outputKey(JobPlan.Node node) {
     return node.code() instanceof OperatorCode.OfSink<?> sink
             && sink.code() instanceof KeyedOutput<?> output

@@ -2,13 +2,16 @@ package io.cairn.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.api.AsyncCalls;
 import io.cairn.api.EdgeDescription;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobBuilder;
 import io.cairn.api.JobDefinition;
+import io.cairn.api.JobPlan;
 import io.cairn.api.KeyBy;
 import io.cairn.api.KeyedContext;
 import io.cairn.api.KeyedOperator;
@@ -20,12 +23,15 @@ import io.cairn.api.Sink;
 import io.cairn.api.Stream;
 import io.cairn.api.TaskContext;
 import io.cairn.api.generator.GeneratorSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** The records of a key reach a sink that upserts in their order, at any parallelism. */
@@ -119,6 +125,154 @@ class KeyOrderTest {
       assertEquals(RECORDS, table.written, "seed " + seed);
       assertFalse(table.wentBack, "seed " + seed);
     }
+  }
+
+  /** A table that gets the records of a checkpoint when that has completed. */
+  private static final class Committed implements Supplier<Sink<Long>>, KeyedOutput<Long> {
+    private final List<Long> staged = new ArrayList<>();
+    private final List<Long> written = new ArrayList<>();
+    private final boolean upserts;
+
+    Committed(boolean upserts) {
+      this.upserts = upserts;
+    }
+
+    @Override
+    public Optional<KeyBy<Long, ?>> outputKey() {
+      return upserts ? new Table().outputKey() : Optional.empty();
+    }
+
+    @Override
+    public Sink<Long> get() {
+      List<Long> open = new ArrayList<>();
+      return new Sink<>() {
+        @Override
+        public void open(TaskContext context) {}
+
+        @Override
+        public void restore(List<byte[]> prepared) {}
+
+        @Override
+        public void write(Long number) {
+          open.add(number);
+        }
+
+        @Override
+        public Optional<byte[]> prepare(long checkpointId) {
+          staged.addAll(open);
+          open.clear();
+          return Optional.empty();
+        }
+
+        @Override
+        public void commit(byte[] transaction) {}
+      };
+    }
+
+    void complete() {
+      written.addAll(staged);
+      staged.clear();
+    }
+
+    void assertWholeAndInOrder(String what) {
+      for (long key = 0; key < KEYS; key++) {
+        long own = key;
+        assertEquals(
+            LongStream.range(0, RECORDS).filter(number -> number % KEYS == own).boxed().toList(),
+            written.stream().filter(number -> number % KEYS == own).toList(),
+            what);
+      }
+    }
+  }
+
+  /** The widths decide which edges are forward, pointwise or partitioned by the sink's key. */
+  private static JobDefinition path(Committed table, int... widths) {
+    return JobDefinition.of(
+        (job, arguments) -> {
+          Stream<Long> keyed =
+              numbers(job)
+                  .keyBy(number -> number % KEYS, Serializers.longs())
+                  .process("keyed", widths[0], Same::new, Serializers.longs());
+          Stream<Long> called =
+              copy(keyed.separateThread(), "a", widths[1])
+                  .processAsync(
+                      "b",
+                      widths[2],
+                      () ->
+                          AsyncCalls.<Long, Long>one(CompletableFuture::completedFuture).inOrder(),
+                      Serializers.longs());
+          called.separateThread().sink("table", widths[3], table);
+        },
+        JobArguments.none());
+  }
+
+  /** Takes a checkpoint, unaligned wherever that is allowed, while records queue up everywhere. */
+  private static void checkpointUnaligned(SteppedJob stepped, Random random) throws Exception {
+    for (int round = 0; round < 12; round++) {
+      stepped.work(random);
+    }
+    stepped.checkpoint(
+        new Random(random.nextLong()) {
+          @Override
+          public boolean nextBoolean() {
+            return true;
+          }
+        });
+  }
+
+  @Test
+  void noRowGoesBackWhenAnUnalignedCheckpointContinuesAtAnotherParallelism() throws Exception {
+    for (long seed = 0; seed < 20; seed++) {
+      Random random = new Random(seed);
+      Committed table = new Committed(true);
+      try (SteppedJob stepped = SteppedJob.start(path(table, random.ints(4, 1, 4).toArray()))) {
+        checkpointUnaligned(stepped, random);
+        table.complete();
+        stepped.restart(path(table, random.ints(4, 1, 4).toArray()));
+        for (int round = 0; round < 20; round++) {
+          stepped.work(random);
+        }
+        stepped.end();
+        table.complete();
+      }
+      table.assertWholeAndInOrder("seed " + seed);
+    }
+  }
+
+  @Test
+  void inFlightRecordsThatIgnoreTheOrderAreNotSpreadOverOtherTasks() throws Exception {
+    try (SteppedJob stepped = SteppedJob.start(path(new Committed(false), 1, 1, 1, 1))) {
+      checkpointUnaligned(stepped, new Random(1));
+      Committed table = new Committed(true);
+
+      String refusal =
+          assertThrows(Exception.class, () -> stepped.restart(path(table, 2, 2, 2, 2)))
+              .getCause()
+              .toString();
+
+      assertTrue(refusal.contains("continue at the former parallelism"), refusal);
+    }
+  }
+
+  @Test
+  void onlyOperatorsBetweenWhichTheOrderCountsStayAligned() {
+    Job job =
+        (define, arguments) -> {
+          Stream<Long> keyed =
+              copy(copy(copy(numbers(define), "decode", 1), "parse", 3), "check", 3)
+                  .keyBy(number -> number, Serializers.longs())
+                  .process("keyed", 2, Same::new, Serializers.longs());
+          copy(keyed, "a", 3).sink("table", 1, new Table());
+          copy(keyed, "b", 2).sink("other", 3, () -> new Table().get());
+        };
+    JobPlan plan = JobDefinition.of(job, JobArguments.none()).plan();
+
+    assertEquals(
+        List.of("check", "a", "table"),
+        plan.nodes().stream()
+            .map(JobPlan.Node::id)
+            .filter(id -> plan.needsAlignedInput(plan.indexOf(id)))
+            .toList());
   }
 
   @Test

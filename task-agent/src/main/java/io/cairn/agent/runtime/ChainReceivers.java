@@ -134,13 +134,15 @@ final class ChainReceivers {
   /** Returns the channels from which the first task reads. */
   List<ChainMachine.Input<?>> inputs() {
     List<ChainMachine.Input<?>> inputs = new ArrayList<>();
+    boolean staysAligned = plan.needsAlignedInput(tasks.first().operator());
     for (InputChannel channel : tasks.inputs()) {
-      inputs.add(input(channel, edgeAt(channel.key().edge())));
+      inputs.add(input(channel, edgeAt(channel.key().edge()), staysAligned));
     }
     return inputs;
   }
 
-  private <T> ChainMachine.Input<T> input(InputChannel channel, JobPlan.Edge<T> edge) {
+  private <T> ChainMachine.Input<T> input(
+      InputChannel channel, JobPlan.Edge<T> edge, boolean staysAligned) {
     int number = edge.entry().input();
     InFlightRecords.Origin origin =
         new InFlightRecords.Origin(
@@ -149,7 +151,8 @@ final class ChainReceivers {
             edge.serializer().schema(),
             number);
     ChainMachine.Role role =
-        new ChainMachine.Role(number == 1, edge.isBroadcast(), edge.entry().aheadMillis());
+        new ChainMachine.Role(
+            number == 1, edge.isBroadcast(), edge.entry().aheadMillis(), staysAligned);
     return new ChainMachine.Input<>(channel, edge.serializer(), receiver(0, edge), origin, role);
   }
 

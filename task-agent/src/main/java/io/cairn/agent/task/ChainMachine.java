@@ -129,9 +129,12 @@ public final class ChainMachine implements Machine {
    * @param aheadMillis the limit for watermark alignment. The channel is not read while its
    *     watermark leads that of the slowest channel by more than this limit. {@link Long#MAX_VALUE}
    *     means no limit.
+   * @param staysAligned whether the operator's snapshots must hold neither in-flight records nor
+   *     open calls; see {@link io.cairn.api.JobPlan#needsAlignedInput}
    */
-  public record Role(boolean isSecond, boolean isBroadcast, long aheadMillis) {
-    static final Role ONLY = new Role(false, false, Long.MAX_VALUE);
+  public record Role(
+      boolean isSecond, boolean isBroadcast, long aheadMillis, boolean staysAligned) {
+    static final Role ONLY = new Role(false, false, Long.MAX_VALUE, false);
   }
 
   /**
@@ -153,7 +156,7 @@ public final class ChainMachine implements Machine {
         chain,
         ends,
         inputs.stream().<Role>map(Input::role).toList(),
-        place -> new InputHead(inputs, aligning, place));
+        place -> new InputHead(inputs, aligning, stages.get(0).code(), place));
   }
 
   /**

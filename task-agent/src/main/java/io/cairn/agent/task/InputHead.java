@@ -47,6 +47,12 @@ final class InputHead implements Head {
 
   private final AlignmentTimeouts alignmentTimeouts = new AlignmentTimeouts();
 
+  private final TaskCode code;
+  private final boolean staysAligned;
+
+  /** Whether reading has stopped before a checkpoint's last barrier until the open calls end. */
+  private boolean awaitsCalls;
+
   private boolean unaligned;
   private boolean draining;
 
@@ -71,7 +77,10 @@ final class InputHead implements Head {
   InputHead(
       List<? extends ChainMachine.Input<?>> inputs,
       Consumer<@Nullable AligningTask> aligning,
+      TaskCode code,
       Place place) {
+    this.code = code;
+    this.staysAligned = inputs.stream().anyMatch(input -> input.role().staysAligned());
     this.task = place.task();
     this.chain = place.chain();
     this.outputs = place.outputs();
@@ -127,7 +136,8 @@ final class InputHead implements Head {
   public boolean work(long atNanos, int budget) throws Exception {
     now = atNanos;
     int left = budget;
-    while (left > 0 && !outputs.isBlocked()) {
+    awaitsCalls &= code.hasOrderedCalls();
+    while (left > 0 && !outputs.isBlocked() && !awaitsCalls) {
       if (current == null) {
         current = ready.poll();
         if (current == null) {
@@ -137,12 +147,12 @@ final class InputHead implements Head {
       }
       left = read(current, left);
     }
-    return current != null || !ready.isEmpty();
+    return !awaitsCalls && (current != null || !ready.isEmpty());
   }
 
   @Override
   public long restNanos(long atNanos) {
-    return ChainMachine.LONGEST_REST_NANOS;
+    return awaitsCalls && !code.hasOrderedCalls() ? 0 : ChainMachine.LONGEST_REST_NANOS;
   }
 
   /**
@@ -170,6 +180,7 @@ final class InputHead implements Head {
       if (left == 0 || outputs.isBlocked()) {
         return left;
       }
+      int position = reader.position();
       ElementReader.Kind kind = reader.next();
       if (kind == ElementReader.Kind.RECORD) {
         pass(port);
@@ -184,6 +195,13 @@ final class InputHead implements Head {
         left = time.isDue() ? 0 : left; // Due timers must fire before the next record.
       } else if (kind == ElementReader.Kind.PIECE) {
         left -= passPiece(port) ? 1 : 0;
+      } else if (staysAligned
+          && aligner.heldChannels() == ports.size() - 1
+          && code.hasOrderedCalls()) {
+        awaitsCalls = true;
+        port.leave(position);
+        port.begin(reader);
+        return left;
       } else {
         BarrierAligner.Decision decision = barrier(port, reader.barrier());
         if (decision == BarrierAligner.Decision.HOLD) {
@@ -356,7 +374,9 @@ final class InputHead implements Head {
       haltsAt = barrier.halts() ? barrier.checkpointId() : haltsAt;
     }
     draining = control.draining();
-    alignmentTimeouts.update(control.alignmentTimeouts(), atNanos);
+    if (!staysAligned) {
+      alignmentTimeouts.update(control.alignmentTimeouts(), atNanos);
+    }
     long before = aligner.aligning();
     aligner.view(control.view());
     if (aligner.aligning() != before) {

@@ -118,6 +118,11 @@ public final class OperatorTaskCode<T, R> implements RecordCode<T> {
   }
 
   @Override
+  public boolean hasOrderedCalls() {
+    return waking != null && waking.keepsOrder() && waking.callShare() > 0;
+  }
+
+  @Override
   public void endOfInput() throws Exception {
     output.begin();
     operator.endOfInput(output);

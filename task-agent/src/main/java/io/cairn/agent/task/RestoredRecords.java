@@ -56,7 +56,7 @@ public record RestoredRecords(TaskIdentity task, boolean shared) {
     return record -> keys.isOwner(record, parallelism, task.instance());
   }
 
-  /** Returns the records that no task would process. */
+  /** Returns the records that no task would process, or not in the order of their keys. */
   public Optional<LostWork> loss(List<InFlightRecords> batches) throws IOException {
     for (InFlightRecords batch : batches) {
       InFlightRecords.Origin origin = batch.origin();
@@ -75,6 +75,15 @@ public record RestoredRecords(TaskIdentity task, boolean shared) {
             new LostWork(
                 records + ", whose keys now belong to other tasks",
                 "change the key later, or together with the parallelism"));
+      }
+      // Such records were stored by release 0.6.0 or earlier, or by a version without that sink.
+      if (shared
+          && task.node().parallelism() > 1
+          && task.plan().needsAlignedInput(task.operator())) {
+        return Optional.of(
+            new LostWork(
+                "the order of the in-flight records from " + origin.operator(),
+                "continue at the former parallelism and rescale afterwards"));
       }
     }
     return Optional.empty();

@@ -87,6 +87,11 @@ public interface TaskCode {
     return 0;
   }
 
+  /** Returns whether the code has open calls whose results it emits in the order of the records. */
+  default boolean hasOrderedCalls() {
+    return false;
+  }
+
   /** Notifies the code that its input has ended. This happens once in the life of the job. */
   void endOfInput() throws Exception;
 
