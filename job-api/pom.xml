@@ -6,8 +6,9 @@
 
   <parent>
     <groupId>io.cairn</groupId>
-    <artifactId>cairn</artifactId>
+    <artifactId>cairn-dependencies</artifactId>
     <version>0.7.0-SNAPSHOT</version>
+    <relativePath>../build/dependencies/pom.xml</relativePath>
   </parent>
   <artifactId>cairn-job-api</artifactId>
   <name>Cairn: job-api</name>

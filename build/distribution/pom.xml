@@ -6,9 +6,9 @@
 
   <parent>
     <groupId>io.cairn</groupId>
-    <artifactId>cairn</artifactId>
+    <artifactId>cairn-dependencies</artifactId>
     <version>0.7.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../dependencies/pom.xml</relativePath>
   </parent>
   <artifactId>cairn-distribution</artifactId>
   <name>Cairn: distribution</name>
@@ -217,6 +217,7 @@
                         todir="${staged}/@{id}/${project.version}"/>
                   </sequential>
                 </macrodef>
+                <pom-only id="cairn-dependencies" module="build/dependencies"/>
                 <pom-only id="cairn" module="."/>
                 <pom-only id="cairn-bom" module="build/bom"/>
                 <with-sources id="cairn-job-api" module="job-api"/>
