@@ -24,7 +24,7 @@ class ReleaseScriptTest {
   private static final String MANIFESTS = "deploy/kubernetes/kustomization.yaml";
   private static final String CHART = "deploy/helm/Chart.yaml";
   private static final List<String> POMS =
-      List.of("pom.xml", "build/bom/pom.xml", "job-api/pom.xml");
+      List.of("pom.xml", "build/dependencies/pom.xml", "build/bom/pom.xml", "job-api/pom.xml");
 
   /** Names the archive after the version that it finds in the POM, as Maven does. */
   private static final String MAVEN =
@@ -39,6 +39,25 @@ class ReleaseScriptTest {
       echo signatures >build/releases/target/api.jar
       """;
 
+  private static final String CHANGELOG =
+      """
+      # Changelog
+
+      ## 7.9.0 (unreleased)
+
+      New.
+
+      ## 7.8.0 (2020-02-02)
+
+      ### Added
+
+      [A page](docs/a.md), [a part](docs/a.md#b), [above](#added), [a site](https://example.org/#c).
+
+      ## Older releases
+
+      - [7.7.0](changelog/7.7.0.md)
+      """;
+
   @TempDir private Path scratch;
 
   @BeforeEach
@@ -50,7 +69,7 @@ class ReleaseScriptTest {
     for (String file : List.of("bin/release", ".gitignore", MANIFESTS, CHART, levels)) {
       write(file, original(file));
     }
-    write("CHANGELOG.md", "# Changelog\n\n## 7.9.0 (unreleased)\n\nNew.\n\n## 7.8.0\n\nOld.\n");
+    write("CHANGELOG.md", CHANGELOG);
     write(LIST, "# No release yet.\n");
     write("build/releases/api/7.8.0.jar", "");
     write(".ci/run", "#!/bin/sh\necho run >>\"$CALLS\"\n");
@@ -82,7 +101,7 @@ class ReleaseScriptTest {
     assertTrue(shell("cat " + CHART).contains("appVersion: 7.10.0-SNAPSHOT"));
     String day = shell("sed -n 's,.*outputTimestamp>\\(.*\\)T00.*,\\1,p' pom.xml");
     assertEquals(
-        "## 7.10.0 (unreleased)\n## 7.9.0 (" + day + ")\n## 7.8.0",
+        "## 7.10.0 (unreleased)\n## 7.9.0 (" + day + ")\n## Older releases",
         shell("grep '^## ' CHANGELOG.md"));
     assertEquals(
         "7.9.0 " + shell("git rev-parse v7.9.0^{commit}") + " " + FormatLevel.NEWEST,
@@ -91,6 +110,26 @@ class ReleaseScriptTest {
     assertEquals(
         "cairn-7.9.0.tar.gz: OK\ncairn-7.9.0-slim.tar.gz: OK\nNew.",
         shell("cd target/release-7.9.0 && sha256sum --check SHA256SUMS && cat NOTES.md"));
+  }
+
+  @Test
+  void theNotesOfThePreviousReleaseMoveToAFileOfTheirOwn() throws Exception {
+    shell("bin/release --skip-ci 7.9.0");
+
+    assertEquals(
+        """
+        # 7.8.0 (2020-02-02)
+
+        ## Added
+
+        [A page](../docs/a.md), [a part](../docs/a.md#b), [above](#added), \
+        [a site](https://example.org/#c).\
+        """,
+        shell("git show HEAD:changelog/7.8.0.md"));
+    assertEquals(
+        "New.\n\n## Older releases\n\n- [7.8.0](changelog/7.8.0.md)\n- [7.7.0](changelog/7.7.0.md)",
+        shell("sed -n '/^New/,$p' CHANGELOG.md"));
+    shell("git show v7.9.0:CHANGELOG.md | grep '^## 7.8.0'");
   }
 
   @Test
