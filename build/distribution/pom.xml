@@ -174,7 +174,7 @@
                   <fileset dir="${maven.multiModuleProjectDirectory}/docs"/>
                 </copy>
                 <replaceregexp flags="g" encoding="UTF-8" replace="](\1source/\2/"
-                    match="\]\(((?:\.\./)*)\.\./(admin|chaos-tests|connectors|job-api|libraries|testing)/">
+                    match="\]\(((?:\.\./)*)\.\./(admin|chaos-tests|connectors|job-api|libraries|raft-coordinator|testing)/">
                   <fileset dir="${project.build.directory}/manual" includes="**/*.md"/>
                 </replaceregexp>
               </target>

@@ -6,9 +6,9 @@
 
   <parent>
     <groupId>io.cairn</groupId>
-    <artifactId>cairn</artifactId>
+    <artifactId>cairn-dependencies</artifactId>
     <version>0.7.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../build/dependencies/pom.xml</relativePath>
   </parent>
   <artifactId>cairn-checkpoint-protocol</artifactId>
   <name>Cairn: checkpoint protocol</name>

@@ -99,6 +99,7 @@
         <include>testing/src/main/java/io/cairn/local/**</include>
         <include>testing/src/main/java/io/cairn/testing/**</include>
         <include>testing/src/main/java/io/cairn/trial/**</include>
+        <include>raft-coordinator/checkpoint-protocol/src/main/java/io/cairn/coordinator/protocol/**</include>
         <include>libraries/process/src/main/java/io/cairn/process/failpoint/Failpoint.java</include>
         <include>chaos-tests/src/main/java/io/cairn/chaos/nemesis/Nemesis.java</include>
         <include>chaos-tests/src/test/java/io/cairn/chaos/nemesis/PauseFollower.java</include>

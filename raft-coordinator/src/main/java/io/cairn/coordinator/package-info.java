@@ -1,9 +1,10 @@
 /**
- * The replicated coordinator. Begin with the state machine in {@code checkpoint}, or with the
+ * The replicated coordinator. Begin with the checkpoint protocol in {@code protocol}, or with the
  * wiring of the process in {@code app}.
  *
- * <p>The main dependencies are {@code app -> leader, session, admin -> replication -> checkpoint}.
- * The package {@code codec} translates the state machine's values to bytes and messages.
+ * <p>The main dependencies are {@code app -> leader, session, admin -> replication -> state ->
+ * protocol}. The last three are modules of their own. The package {@code codec} translates the
+ * state machine's values to bytes and messages.
  *
  * <p>A checkpoint takes this way through the code of a coordinator and of an agent:
  *

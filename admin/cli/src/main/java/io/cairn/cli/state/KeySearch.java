@@ -110,7 +110,7 @@ final class KeySearch {
       }
       job = StoredJob.read(store, job.id());
     }
-    searched += job.checkpoints().all().size();
+    searched += job.checkpoints().size();
     job.damaged().forEach(path -> notSearched.add(shown + path + " has damaged metadata"));
     List<Holder> holders = new ArrayList<>();
     for (String root : job.roots()) {

@@ -10,7 +10,8 @@ import io.cairn.coordinator.state.value.Reserved;
  * <p>Each subject has an interface with its events. {@link OfJob} and {@link Asked} mark events of
  * any subject.
  *
- * <p>{@code docs/architecture.md} defines terms such as incarnation, attempt, segment and salvage.
+ * <p>{@code docs/internals/words.md} defines terms such as incarnation, attempt, segment and
+ * salvage.
  */
 @Reserved("19, 21, 24 to 27, 29, 44, 49 to 70")
 public sealed interface Event
