@@ -181,7 +181,7 @@ class PlantedBugsTest {
         MemberSubstitution.relaxed()
             .method(named("isUnfinished"))
             .replaceWith(wrong("yes", Object.class))
-            .on(any());
+            .on(named("abort").or(named("step")));
     planted.mustBeFound(
         Walk.CLUSTER,
         "COMPLETED to ABORTED",
