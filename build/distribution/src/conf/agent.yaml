@@ -89,6 +89,10 @@ log:
 # tasks moved to other agents.
 #stopTimeoutSeconds: 60
 
+# How long the agent may reach no coordinator before it pauses the sinks that have no fencing, such
+# as Flink's upserts. 0 switches the pause off.
+#pauseUnfencedSinksSeconds: 30
+
 # In Kubernetes, the agent can get its certificate from a coordinator; see docs/kubernetes.md.
 #certificates:
 #  from: ["127.0.0.1:7301"]

@@ -64,9 +64,22 @@ public interface Sink<T> {
    * Returns whether records become visible before {@link #commit}. Such a sink delivers at least
    * once, and its output cannot be held back while a new version of the job is on probation. The
    * check before an upgrade names these sinks. It calls this method without calling {@code open}.
+   *
+   * <p>Cairn does not let two attempts of such a sink write side by side. It may therefore call
+   * {@link #close} on another thread if the task is stuck elsewhere, and skips that call if a newer
+   * attempt may have written already.
    */
   default boolean writesAtOnce() {
     return false;
+  }
+
+  /**
+   * Returns whether an old attempt of this sink can do no harm once a new one runs. Otherwise Cairn
+   * keeps the two apart, and may then call {@link #close} on another thread, or not at all.
+   */
+  @Internal
+  default boolean isFenced() {
+    return !writesAtOnce();
   }
 
   /**

@@ -83,6 +83,7 @@ class ConfFilesTest {
     assertEquals(plain.uploadBytesPerSecond(), full.uploadBytesPerSecond());
     assertEquals(plain.stateMemory(), full.stateMemory());
     assertEquals(plain.stopTimeout(), full.stopTimeout());
+    assertEquals(plain.pauseUnfencedSinks(), full.pauseUnfencedSinks());
     assertSameSwitches(plain.security(), full.security());
   }
 

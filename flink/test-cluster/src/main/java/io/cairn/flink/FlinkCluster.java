@@ -15,6 +15,7 @@ import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.Leaders;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.localcluster.Loopback;
+import io.cairn.process.HostPort;
 import io.cairn.process.launch.Jvm;
 import java.io.Closeable;
 import java.io.IOException;
@@ -83,6 +84,12 @@ public final class FlinkCluster implements Closeable {
     return new Builder(name);
   }
 
+  /** Lets a test step between the agents and a coordinator. */
+  public interface Detour {
+    /** Returns the address at which agents reach the coordinator that listens at this one. */
+    HostPort to(HostPort listening) throws IOException;
+  }
+
   /** Describes a cluster. */
   public static final class Builder {
     private final String name;
@@ -92,6 +99,7 @@ public final class FlinkCluster implements Closeable {
     private final Map<String, String> environment = new HashMap<>();
     private String agentSettings = "";
     private String classPath = ClassPaths.withoutFlink();
+    private Detour detour = listening -> listening;
     private int coordinators = 1;
     private int agents = 2;
     private int slots = 32;
@@ -142,6 +150,13 @@ public final class FlinkCluster implements Closeable {
       return this;
     }
 
+    /** Leads the agents' sessions over other addresses. */
+    @CanIgnoreReturnValue
+    public Builder sessionsOver(Detour addresses) {
+      detour = addresses;
+      return this;
+    }
+
     /** Adds options for the agents' JVMs. */
     @CanIgnoreReturnValue
     public Builder agentJvm(String... options) {
@@ -178,7 +193,9 @@ public final class FlinkCluster implements Closeable {
               .withAgents(ids("a", agents), slots, agentJvm);
       LocalCluster processes =
           LocalCluster.create(
-              plan, new WithoutFlink(classPath, agentSettings, environment, lease), step -> {});
+              plan,
+              new WithoutFlink(classPath, agentSettings, environment, lease, detour),
+              step -> {});
       try {
         processes.start();
         return new FlinkCluster(
@@ -200,13 +217,27 @@ public final class FlinkCluster implements Closeable {
     private final Map<String, String> environment;
 
     private final Duration lease;
+    private final Detour detour;
 
     WithoutFlink(
-        String classPath, String agentSettings, Map<String, String> environment, Duration lease) {
+        String classPath,
+        String agentSettings,
+        Map<String, String> environment,
+        Duration lease,
+        Detour detour) {
+      this.detour = detour;
       this.classPath = classPath;
       this.lease = lease;
       this.agentSettings = agentSettings;
       this.environment = Map.copyOf(environment);
+    }
+
+    @Override
+    public List<Address> ofCoordinator(String id) throws IOException {
+      List<Address> addresses = new ArrayList<>(super.ofCoordinator(id));
+      HostPort session = addresses.get(1).bind();
+      addresses.set(1, new Address(session, detour.to(session)));
+      return addresses;
     }
 
     @Override

@@ -146,6 +146,11 @@ public interface BareContext {
     throw writtenForAnEarlierRelease();
   }
 
+  /** Returns a gate for those sinks of the task that have no fencing, before they are opened. */
+  default SinkGate guardSinks(SinkGate.Sinks sinks) {
+    throw writtenForAnEarlierRelease();
+  }
+
   /** Cairn implements every method. The defaults let a context written for 0.4.0 compile. */
   private static UnsupportedOperationException writtenForAnEarlierRelease() {
     return new UnsupportedOperationException("this context was written for Cairn 0.4.0");

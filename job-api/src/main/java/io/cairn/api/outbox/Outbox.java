@@ -199,6 +199,12 @@ public final class Outbox<T, R>
   @Override
   public void persist(byte[] transaction) {}
 
+  @Internal
+  @Override
+  public boolean isFenced() {
+    return store.keepsMarks();
+  }
+
   @Override
   public boolean delaysCheckpoints() {
     return false;

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.session;
 
 import io.cairn.coordinator.leader.agents.CodeWarnings;
+import io.cairn.coordinator.leader.agents.UnfencedAttempt;
 import io.cairn.coordinator.state.model.AgentKill;
 import io.cairn.coordinator.state.model.Placement;
 import io.cairn.coordinator.state.value.AgentId;
@@ -31,6 +32,15 @@ final class ProcessMessages {
     }
     return new AgentKill(
         process, cause, end.getProven() || end.getCrashed(), end.getWhy(), suspects);
+  }
+
+  static List<UnfencedAttempt> unfenced(List<io.cairn.protocol.v1.UnfencedAttempt> reported) {
+    return reported.stream()
+        .map(
+            one ->
+                new UnfencedAttempt(
+                    one.getJobId(), one.getJobName(), one.getAttempt(), one.getPart()))
+        .toList();
   }
 
   /** Leaves out the kinds of warnings that only a newer release knows. */

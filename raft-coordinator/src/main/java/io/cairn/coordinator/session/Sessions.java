@@ -18,9 +18,11 @@ import io.cairn.process.tls.PeerName;
 import io.cairn.protocol.channel.Complaints;
 import io.cairn.protocol.channel.FramedConnection;
 import io.cairn.protocol.v1.AgentHeartbeat;
+import io.cairn.protocol.v1.AgentHello;
 import io.cairn.protocol.v1.AgentMessage;
 import io.cairn.protocol.v1.CoordinatorMessage;
 import io.cairn.protocol.v1.Refused;
+import io.cairn.protocol.v1.UnfencedAttempt;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -178,6 +180,7 @@ final class Sessions {
         session.heartbeat(heartbeat, progress, replicated.state(), cache, membership.members());
         session.follows().has(reported.copies().keySet(), replicated.state());
         liveness.recordHeartbeat(session.agent(), session.incarnation(), reported);
+        recordUnfenced(session, heartbeat.getUnfencedList());
         if (heartbeat.getLeaving()) {
           reports.leaves(session);
         } else if (heartbeat.getStopping()) {
@@ -190,6 +193,11 @@ final class Sessions {
       }
     }
     return false;
+  }
+
+  private void recordUnfenced(AgentSession session, List<UnfencedAttempt> reported) {
+    liveness.recordUnfenced(
+        session.agent(), session.incarnation(), ProcessMessages.unfenced(reported));
   }
 
   void writable(FramedConnection<CoordinatorMessage> connection) {
@@ -250,6 +258,8 @@ final class Sessions {
       admitted.remove(before.connection());
     }
     agent.session(session);
+    AgentHello hello = agent.hello();
+    recordUnfenced(session, hello == null ? List.of() : hello.getUnfencedList());
     admitted.put(agent.connection(), session);
     liveness.heard(session.agent(), session.incarnation());
     progress.links().begins(session.agent());

@@ -6,6 +6,7 @@ import io.cairn.coordinator.leader.agents.FailedLinks;
 import io.cairn.coordinator.leader.agents.KeptSnapshots;
 import io.cairn.coordinator.leader.agents.TaskCopy;
 import io.cairn.coordinator.leader.agents.TaskKey;
+import io.cairn.coordinator.leader.agents.UnfencedAttempt;
 import io.cairn.coordinator.leader.loop.Reconciler;
 import io.cairn.coordinator.leader.placement.CopyBoard;
 import io.cairn.coordinator.leader.placement.JobCopies;
@@ -13,8 +14,8 @@ import io.cairn.coordinator.leader.placement.Preparer;
 import io.cairn.coordinator.leader.plan.Action;
 import io.cairn.coordinator.leader.plan.Diagnosis;
 import io.cairn.coordinator.leader.plan.LeaderMemory;
-import io.cairn.coordinator.leader.plan.LeaderView;
 import io.cairn.coordinator.leader.plan.LeaderView.Seen;
+import io.cairn.coordinator.leader.plan.LeaderView;
 import io.cairn.coordinator.leader.plan.Plan;
 import io.cairn.coordinator.leader.plan.Preparations;
 import io.cairn.coordinator.leader.sickness.Examiner;
@@ -290,6 +291,10 @@ public final class Scenario {
         new AgentLiveness.Reported(
             0, false, KeptSnapshots.NONE, Map.of(), Map.of(), Map.of(Symptom.DISK, reading));
     agents.put(new AgentId(id), new Seen(true, 0, reported));
+  }
+
+  void unfenced(String id, UnfencedAttempt... attempts) {
+    agents.put(new AgentId(id), new Seen(true, 0, null, List.of(attempts)));
   }
 
   void diskFull(String id) {

@@ -362,6 +362,7 @@ public final class Agent implements AutoCloseable {
         config.slots(),
         meters,
         new PeerGrace(),
+        UnfencedAttempts.start(config.pauseUnfencedSinks(), resources),
         new UnsentLogLines(resources.own(JobLines.begin())),
         resources.own(new KeyQuestions(store)),
         new ClientQuestions(System::nanoTime),

@@ -35,6 +35,8 @@ import java.util.regex.Pattern;
  * @param copyBytesPerSecond the limit for copying other agents' snapshots, or 0 for no limit
  * @param stateMemory the memory for the keyed state of all tasks together
  * @param stopTimeout the time between SIGTERM and the kill that the supervisor allows
+ * @param pauseUnfencedSinks how long the agent may reach no coordinator before it pauses the sinks
+ *     without fencing, or zero for no limit
  * @param metrics where the metrics and the probes are served
  * @param security the settings for authentication and authorization
  * @param logFormat the format of the lines on standard error
@@ -58,6 +60,7 @@ public record AgentConfig(
     StateMemory stateMemory,
     Map<String, String> hadoop,
     Duration stopTimeout,
+    Duration pauseUnfencedSinks,
     MetricsBind metrics,
     SecuritySettings security,
     LogFormat logFormat,
@@ -79,6 +82,14 @@ public record AgentConfig(
   private static final int DEFAULT_STOP_SECONDS = 60;
 
   private static final int MAX_STOP_SECONDS = 86_400;
+
+  /**
+   * Flink stops the tasks of such a process after 40 to 50 seconds: its heartbeat timeout is 50,
+   * and the last heartbeat may be 10 seconds old. An election takes much less.
+   */
+  private static final int DEFAULT_PAUSE_SECONDS = 30;
+
+  private static final int MAX_PAUSE_SECONDS = 86_400;
 
   private static final int DEFAULT_METRICS_PORT = 7501;
 
@@ -137,6 +148,9 @@ public record AgentConfig(
             hadoop(top, dataDir(top)),
             Duration.ofSeconds(
                 top.integer("stopTimeoutSeconds", 0, MAX_STOP_SECONDS, DEFAULT_STOP_SECONDS)),
+            Duration.ofSeconds(
+                top.integer(
+                    "pauseUnfencedSinksSeconds", 0, MAX_PAUSE_SECONDS, DEFAULT_PAUSE_SECONDS)),
             metrics(top),
             SecuritySettings.read(top, SecuritySettings.Kind.AGENT),
             LogFormat.read(top),

@@ -40,6 +40,7 @@ import io.cairn.protocol.v1.Refused;
 import io.cairn.protocol.v1.TapOrder;
 import io.cairn.protocol.v1.TapSamples;
 import io.cairn.protocol.v1.TaskActivity;
+import io.cairn.protocol.v1.UnfencedAttempt;
 import io.cairn.protocol.v1.UploadProgress;
 import io.cairn.protocol.v1.Welcome;
 import java.io.IOException;
@@ -84,6 +85,7 @@ final class AgentSessionListener implements SessionListener {
   private final DiskSpace room;
   private final RunRecord run;
   private final PeerGrace grace;
+  private final UnfencedAttempts unfenced;
   private final UnsentLogLines lines;
   private final Consumer<AgentEnd> end;
   private final ProgressToReport activity;
@@ -129,6 +131,7 @@ final class AgentSessionListener implements SessionListener {
     this.room = services.room();
     this.run = process.run();
     this.grace = services.grace();
+    this.unfenced = services.unfenced();
     this.lines = services.lines();
     this.end = end;
     this.activity =
@@ -278,6 +281,21 @@ final class AgentSessionListener implements SessionListener {
       }
     }
     return known;
+  }
+
+  @Override
+  public void answered() {
+    unfenced.answered();
+  }
+
+  @Override
+  public List<UnfencedAttempt> unfenced() {
+    return unfenced.report();
+  }
+
+  @Override
+  public boolean hasUnfencedNews() {
+    return unfenced.hasNews();
   }
 
   @Override

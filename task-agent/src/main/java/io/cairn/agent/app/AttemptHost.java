@@ -199,6 +199,7 @@ final class AttemptHost implements HostedJobs.Host {
     TaskFailure trouble = null;
     try {
       made = new AttemptRuntime(prepared.spec(), services.runtime(), directories, events);
+      services.unfenced().add(deploy, region, made.sinkGates(), this::isValid);
       made.start(prepared.code().code().loader());
     } catch (RuntimeException | Error e) {
       // usually the operating system's limit on threads was reached
@@ -233,6 +234,10 @@ final class AttemptHost implements HostedJobs.Host {
       othersRestart(newest);
       watch(started, new Watchdog(services.reporter()));
     }
+  }
+
+  private boolean isValid() {
+    return state == State.PREPARING || state == State.RUNNING;
   }
 
   private void watch(AttemptRuntime watched, Watchdog watchdog) {

@@ -39,6 +39,7 @@ record HostServices(
     int slots,
     AgentMeters meters,
     PeerGrace grace,
+    UnfencedAttempts unfenced,
     UnsentLogLines lines,
     KeyQuestions keys,
     ClientQuestions clients,

@@ -41,6 +41,7 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
   private final List<ChainThread> chains = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
   private final JobThreads jobThreads;
+  private final SinkGates sinkGates = new SinkGates();
 
   /** The input channels whose senders are on other agents. */
   private final List<InputChannel> registered = new ArrayList<>();
@@ -71,7 +72,8 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
             directories,
             listener,
             Math.max(1, atOnce),
-            this::failed);
+            this::failed,
+            sinkGates);
     for (List<TaskIdentity> tasks : all) {
       ChainInbox inbox = new ChainInbox(broken(tasks.get(0).task()));
       chains.add(
@@ -83,6 +85,11 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
   /** Returns the name of the attempt that started these tasks, such as {@code job-7/3}. */
   public String attempt() {
     return "job-" + spec.jobId() + "/" + spec.attempt();
+  }
+
+  /** Returns the gates of the tasks' sinks that have no fencing. */
+  public SinkGates sinkGates() {
+    return sinkGates;
   }
 
   /** Returns the numbers of the tasks on this agent, in ascending order. */
@@ -257,6 +264,7 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
     over.set(true);
     services.dataPlane().registry().unregister(registered);
     chains.forEach(chain -> chain.tasks().inbox().stop());
+    sinkGates.stop();
     outlivedPeers().ifPresent(OutlivedPeers::close);
     long begun = System.nanoTime();
     for (int i = 0; i < threads.size(); i++) {

@@ -7,6 +7,7 @@ import io.cairn.agent.task.bare.BareMachine;
 import io.cairn.agent.task.exchange.AligningTask;
 import io.cairn.api.bare.BareMeasurements;
 import io.cairn.api.bare.BareStatistics;
+import io.cairn.api.bare.SinkGate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -58,6 +59,11 @@ record BareHost(
   @Override
   public void onRelease(String name, Runnable action) {
     ReleaseHooks.add(code, name, action);
+  }
+
+  @Override
+  public SinkGate guardSinks(SinkGate.Sinks sinks) {
+    return services.sinkGates().guard(sinks);
   }
 
   @Override

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
  * @param localStages the threads that finish writing snapshots to the local disk
  * @param atOnce the number of the job's tasks that can run at the same time, on all agents together
  * @param failures receives task failures that are detected outside the task's own thread
+ * @param sinkGates guards the sinks that have no fencing
  */
 record ChainServices(
     StateResources stateResources,
@@ -25,7 +26,8 @@ record ChainServices(
     TaskDirectories directories,
     TaskListener listener,
     int atOnce,
-    Consumer<TaskFailure> failures) {
+    Consumer<TaskFailure> failures,
+    SinkGates sinkGates) {
 
   /** Returns the settings for a task's state store. */
   StateSettings stateSettings(TaskIdentity task) {

@@ -107,7 +107,8 @@ public final class SteppedAttempt implements AttemptControl {
             directories,
             listener,
             1,
-            failed);
+            failed,
+            new SinkGates());
     for (List<TaskIdentity> tasks : new TaskChains(spec, spec.places().get(0).agentId()).all()) {
       ChainInbox inbox = new ChainInbox(why -> failed.accept(new TaskFailure(-1, why, true)));
       chains.add(new Stepped(TaskChain.of(tasks, inbox)));

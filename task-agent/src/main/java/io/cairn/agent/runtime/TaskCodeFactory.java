@@ -102,7 +102,7 @@ final class TaskCodeFactory implements OperatorCode.Cases<TaskCodeFactory.Made> 
         context.store().operatorState().remove(OperatorStateNames.LIST + staged);
       }
     }
-    return new Made(
+    SinkTaskCode<T> code =
         new SinkTaskCode<>(
             () -> task.spec().inherited().instruct(sink.code().get()),
             context,
@@ -111,8 +111,9 @@ final class TaskCodeFactory implements OperatorCode.Cases<TaskCodeFactory.Made> 
             checkpointId -> services.listener().committed(task.task(), checkpointId),
             Optional.of(
                 new SinkTaskCode.Spooling(
-                    services.directories().spool(task.task()), sinkCalls(task)))),
-        factory.create());
+                    services.directories().spool(task.task()), sinkCalls(task))));
+    code.guardBy(services.sinkGates()::guard);
+    return new Made(code, factory.create());
   }
 
   @Override

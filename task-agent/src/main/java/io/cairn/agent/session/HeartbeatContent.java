@@ -36,6 +36,7 @@ final class HeartbeatContent {
     AgentHeartbeat essential =
         AgentHeartbeat.newBuilder()
             .addAllHosted(agent.hosted())
+            .addAllUnfenced(agent.unfenced())
             .addAllKept(agent.kept())
             .addAllWatchedJobs(agent.watchedJobs())
             .setStuckTasks(agent.stuckTasks())

@@ -250,6 +250,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
       sendReports();
     }
     if (now >= heartbeatDueMillis
+        || listener.hasUnfencedNews()
         || (now - heartbeatSentMillis >= EARLY_HEARTBEAT_MILLIS
             && (listener.hasNewCopies() || listener.hasFirstInput() || listener.hasClient()))) {
       sendHeartbeat(session, now);
@@ -278,7 +279,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
     AgentHello.Builder hello =
         settings.hello().toBuilder().setClusterId(clusterId).setLostTerm(highestTerm);
     settings.storeOwner().get().ifPresent(hello::setStoreOwner);
-    attempts.dial(hello.build(), this);
+    attempts.dial(hello.addAllUnfenced(listener.unfenced()).build(), this);
   }
 
   @Override
@@ -324,6 +325,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
         sendReports();
       }
       case HEARTBEAT_REPLY -> {
+        listener.answered();
         if (stopping != null) {
           stopping.replied(message.getHeartbeatReply(), now());
         }

@@ -26,6 +26,7 @@ import io.cairn.protocol.v1.Refused;
 import io.cairn.protocol.v1.TapOrder;
 import io.cairn.protocol.v1.TapSamples;
 import io.cairn.protocol.v1.TaskActivity;
+import io.cairn.protocol.v1.UnfencedAttempt;
 import io.cairn.protocol.v1.UploadProgress;
 import io.cairn.protocol.v1.Welcome;
 import java.util.List;
@@ -218,4 +219,17 @@ public interface SessionListener {
 
   /** Names all agents whose links this agent is to probe. */
   default void probeLinks(List<ProbedPeer> peers) {}
+
+  /** Called when the leader has answered a heartbeat, and has sent the views of all hosted jobs. */
+  default void answered() {}
+
+  /** Returns the attempts whose sinks have no fencing and may still write. */
+  default List<UnfencedAttempt> unfenced() {
+    return List.of();
+  }
+
+  /** Returns whether {@link #unfenced} has changed. The start of an attempt may wait for that. */
+  default boolean hasUnfencedNews() {
+    return false;
+  }
 }

@@ -3,6 +3,7 @@ package io.cairn.agent.task;
 import io.cairn.api.Sink;
 import io.cairn.api.SpoolingSink;
 import io.cairn.api.TaskContext;
+import io.cairn.api.bare.SinkGate;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.storage.entries.OperatorStateNames;
 import io.cairn.storage.state.OperatorStateStore;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +46,11 @@ public final class SinkTaskCode<T> implements RecordCode<T>, TapPoint.Watched<T>
   private boolean delaying = true;
 
   private Persisting persisting = transaction -> {};
+  private Function<SinkGate.Sinks, @Nullable SinkGate> gates = sinks -> null;
+
+  /** The gate that all calls pass, or null if the sink fences its older attempts itself. */
+  private volatile @Nullable SinkGate gate;
+
   private long committed;
   private @Nullable Consumer<T> watcher;
 
@@ -101,11 +108,30 @@ public final class SinkTaskCode<T> implements RecordCode<T>, TapPoint.Watched<T>
     this.onCommitted = onCommitted;
   }
 
+  /** Sets where a sink without fencing gets its gate. Call this method before {@link #open}. */
+  public void guardBy(Function<SinkGate.Sinks, @Nullable SinkGate> source) {
+    gates = source;
+  }
+
+  private void guarded(SinkCalls.Call call) throws Exception {
+    SinkGate passed = gate;
+    if (passed == null) {
+      call.run();
+      return;
+    }
+    passed.enter();
+    try {
+      call.run();
+    } finally {
+      passed.exit();
+    }
+  }
+
   private void outside(SinkCalls.Call call) throws Exception {
     if (calls == null) {
-      call.run();
+      guarded(call);
     } else {
-      calls.add(call);
+      calls.add(() -> guarded(call));
     }
   }
 
@@ -114,13 +140,15 @@ public final class SinkTaskCode<T> implements RecordCode<T>, TapPoint.Watched<T>
     delaying = spooling.delaysCheckpoints();
     SinkCalls background = resources.calls();
     background.watch(spooling::deliveryProgress);
-    spooling.spoolTo(resources.spool(), batch -> background.add(() -> spooling.persist(batch)));
+    spooling.spoolTo(
+        resources.spool(), batch -> background.add(() -> guarded(() -> spooling.persist(batch))));
     return background;
   }
 
   @Override
   public void open() throws Exception {
-    sink.open(context);
+    gate = sink.isFenced() ? null : gates.apply(sink::close);
+    guarded(() -> sink.open(context));
     List<byte[]> named = restored().all();
     outside(() -> sink.restore(named));
     keep();
@@ -145,7 +173,11 @@ public final class SinkTaskCode<T> implements RecordCode<T>, TapPoint.Watched<T>
     if (watching != null) {
       watching.accept(record);
     }
-    sink.write(record);
+    if (gate == null) {
+      sink.write(record);
+    } else {
+      guarded(() -> sink.write(record));
+    }
   }
 
   @Override
@@ -153,12 +185,16 @@ public final class SinkTaskCode<T> implements RecordCode<T>, TapPoint.Watched<T>
 
   @Override
   public void prepare(long checkpointId) throws Exception {
+    guarded(() -> prepareTransaction(checkpointId));
+    keep();
+  }
+
+  private void prepareTransaction(long checkpointId) throws Exception {
     Optional<byte[]> transaction = sink.prepare(checkpointId);
     if (transaction.isPresent()) {
       prepared.add(checkpointId, transaction.get());
       outside(() -> persisting.persist(transaction.get()));
     }
-    keep();
   }
 
   @Override
@@ -209,6 +245,11 @@ public final class SinkTaskCode<T> implements RecordCode<T>, TapPoint.Watched<T>
     if (calls != null) {
       calls.close();
     }
-    sink.close();
+    SinkGate passed = gate;
+    if (passed == null) {
+      sink.close();
+    } else {
+      passed.closeSinks();
+    }
   }
 }

@@ -7,6 +7,7 @@ import io.cairn.coordinator.state.value.JobId;
 import io.cairn.process.Patience;
 import io.cairn.process.health.Reading;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -86,6 +87,8 @@ public final class AgentLiveness {
 
   private final Map<AgentId, Known> formats = new ConcurrentHashMap<>();
   private final Map<AgentId, Map.Entry<Incarnation, Reported>> heartbeats =
+      new ConcurrentHashMap<>();
+  private final Map<AgentId, Map.Entry<Incarnation, List<UnfencedAttempt>>> unfenced =
       new ConcurrentHashMap<>();
   private final LongSupplier nanoClock;
   private final Map<AgentId, Contact> rows = new ConcurrentHashMap<>();
@@ -185,6 +188,17 @@ public final class AgentLiveness {
     heartbeats.put(agent, Map.entry(incarnation, reported));
   }
 
+  /** Records the attempts that this incarnation has named in a hello or a heartbeat. */
+  public void recordUnfenced(AgentId agent, Incarnation incarnation, List<UnfencedAttempt> all) {
+    unfenced.put(agent, Map.entry(incarnation, all));
+  }
+
+  /** Returns what {@link #recordUnfenced} has last recorded for this incarnation. */
+  public List<UnfencedAttempt> unfenced(AgentId agent, Incarnation incarnation) {
+    Map.Entry<Incarnation, List<UnfencedAttempt>> last = unfenced.get(agent);
+    return last != null && last.getKey().equals(incarnation) ? last.getValue() : List.of();
+  }
+
   /** Returns the status from the last heartbeat, or null if the incarnation has sent none. */
   public @Nullable Reported reported(AgentId agent, Incarnation incarnation) {
     Map.Entry<Incarnation, Reported> last = heartbeats.get(agent);
@@ -266,6 +280,7 @@ public final class AgentLiveness {
     rows.keySet().removeIf(known.negate());
     formats.keySet().removeIf(known.negate());
     heartbeats.keySet().removeIf(known.negate());
+    unfenced.keySet().removeIf(known.negate());
   }
 
   private void put(AgentId agent, Contact fresh) {

@@ -28,9 +28,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Plans the start of {@linkplain Attempt attempts}. A waiting job gets a new attempt when four
+ * Plans the start of {@linkplain Attempt attempts}. A waiting job gets a new attempt when five
  * conditions hold: its restart delay is over, none of its checkpoints is COMMITTING, no agent is in
- * doubt, and there are enough slots.
+ * doubt, no older attempt can still write to a sink without fencing, and there are enough slots.
  *
  * <p>An agent is in doubt if it is REGISTERED but this leader gets no messages from it. Waiting for
  * such an agent is worthwhile, because it may reconnect with its tasks' local state. The wait is
@@ -43,8 +43,8 @@ import java.util.Set;
  */
 public final class AttemptDuties {
   /**
-   * How often to check whether an agent in doubt has connected. Polling is needed because a
-   * connection is not an event in the log.
+   * How often to check whether an agent in doubt has connected, or an older attempt has ended.
+   * Polling is needed because neither is an event in the log.
    */
   private static final long DOUBT_POLL_MILLIS = 50;
 
@@ -68,7 +68,7 @@ public final class AttemptDuties {
     if (plan.shares().missingToStart(job) > 0) {
       return;
     }
-    if (isAnyInDoubt(plan.view(), job)) {
+    if (isAnyInDoubt(plan.view(), job) || plan.view().hasUnfencedPredecessor(job)) {
       plan.wakeIn(DOUBT_POLL_MILLIS);
       return;
     }

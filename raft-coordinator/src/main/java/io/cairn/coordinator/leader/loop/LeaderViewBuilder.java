@@ -237,7 +237,8 @@ public final class LeaderViewBuilder {
     return new Seen(
         heard.isPresent() && heard.get().connected(),
         Math.max(0, TimeUnit.NANOSECONDS.toMillis(heardUpToNanos - since)),
-        liveness.reported(agent.id(), agent.incarnation()));
+        liveness.reported(agent.id(), agent.incarnation()),
+        liveness.unfenced(agent.id(), agent.incarnation()));
   }
 
   /**

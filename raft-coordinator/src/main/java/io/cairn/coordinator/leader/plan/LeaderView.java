@@ -5,6 +5,7 @@ import io.cairn.coordinator.leader.agents.AgentTroubles;
 import io.cairn.coordinator.leader.agents.KeptSnapshots;
 import io.cairn.coordinator.leader.agents.TaskCopy;
 import io.cairn.coordinator.leader.agents.TaskKey;
+import io.cairn.coordinator.leader.agents.UnfencedAttempt;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
@@ -54,9 +55,13 @@ public record LeaderView(
    * @param silentMillis the time since its last message, or since this leader became ready if that
    *     is later
    * @param heartbeat the status from its last heartbeat, or null if it has sent none
+   * @param unfenced its attempts whose sinks have no fencing and may still write
    */
   public record Seen(
-      boolean connected, long silentMillis, AgentLiveness.@Nullable Reported heartbeat) {
+      boolean connected,
+      long silentMillis,
+      AgentLiveness.@Nullable Reported heartbeat,
+      List<UnfencedAttempt> unfenced) {
     private static final AgentLiveness.Reported NOTHING =
         new AgentLiveness.Reported(0, false, KeptSnapshots.NONE);
 
@@ -64,6 +69,10 @@ public record LeaderView(
 
     public Seen(boolean connected, long silentMillis) {
       this(connected, silentMillis, null);
+    }
+
+    public Seen(boolean connected, long silentMillis, AgentLiveness.@Nullable Reported heartbeat) {
+      this(connected, silentMillis, heartbeat, List.of());
     }
 
     /** Returns the status from the last heartbeat, or an empty status if there was none. */
@@ -126,6 +135,13 @@ public record LeaderView(
           }
         });
     return taken;
+  }
+
+  /** Returns whether an agent that is not lost has tasks that could write beside the job's next. */
+  public boolean hasUnfencedPredecessor(JobState job) {
+    return agents.values().stream()
+        .flatMap(seen -> seen.unfenced().stream())
+        .anyMatch(tasks -> tasks.precedes(job));
   }
 
   /** Returns whether any agent reports a local snapshot of the job. */

@@ -27,6 +27,7 @@ import io.cairn.api.bare.BareMeasurements;
 import io.cairn.api.bare.BareOperator;
 import io.cairn.api.bare.BareStatus;
 import io.cairn.api.bare.BarrierKind;
+import io.cairn.api.bare.SinkGate;
 import io.cairn.storage.entries.OperatorStateNames;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -145,6 +146,9 @@ public final class BareMachine implements Machine {
 
     /** Registers an action for the time when the job's classes are no longer used. */
     void onRelease(String name, Runnable action);
+
+    /** Returns a gate for the task's sinks that have no fencing. */
+    SinkGate guardSinks(SinkGate.Sinks sinks);
 
     /** Returns the task's scratch directory, which exists from then on. */
     Path scratchDirectory();

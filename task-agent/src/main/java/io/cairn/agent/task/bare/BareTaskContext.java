@@ -8,6 +8,7 @@ import io.cairn.api.bare.BareContext;
 import io.cairn.api.bare.BareMeasurements;
 import io.cairn.api.bare.BareOutput;
 import io.cairn.api.bare.RowStore;
+import io.cairn.api.bare.SinkGate;
 import io.cairn.api.bare.StoredJob;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -136,6 +137,11 @@ final class BareTaskContext implements BareContext {
   @Override
   public void onRelease(String name, Runnable action) {
     parts.host().onRelease(name, action);
+  }
+
+  @Override
+  public SinkGate guardSinks(SinkGate.Sinks sinks) {
+    return parts.host().guardSinks(sinks);
   }
 
   @Override

@@ -39,6 +39,8 @@ final class GraphTraits {
                 settings.setString(Plan.DESCRIPTION + id.toHexString(), describe(node));
                 if (Sinks.writesAtOnce(node)) {
                   settings.setString(Plan.WRITES_AT_ONCE + id.toHexString(), "true");
+                } else if (Sinks.continuesFiles(node)) {
+                  settings.setString(Plan.CONTINUES_FILES + id.toHexString(), "true");
                 }
               });
     }

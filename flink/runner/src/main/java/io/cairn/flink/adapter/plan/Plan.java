@@ -66,6 +66,9 @@ public record Plan(
   /** The beginning of the keys in the job's settings that mark a sink without transactions. */
   static final String WRITES_AT_ONCE = "cairn-runner.writes-at-once.";
 
+  /** Precedes the id of each operator that keeps files open beyond a checkpoint. */
+  static final String CONTINUES_FILES = "cairn-runner.continues-files.";
+
   /** The key in the job's settings with a larger number of key groups than the vertices need. */
   static final String KEY_GROUPS = "cairn-runner.key-groups";
 
@@ -145,6 +148,12 @@ public record Plan(
   /** Returns whether an operator is a sink whose output does not wait for a checkpoint. */
   public boolean writesAtOnce(ChainedOperator operator) {
     return jobConfiguration.containsKey(WRITES_AT_ONCE + operator.id().toHexString());
+  }
+
+  /** Returns whether an operator is a sink that could spoil the output of its next attempt. */
+  public boolean lacksFencing(ChainedOperator operator) {
+    return writesAtOnce(operator)
+        || jobConfiguration.containsKey(CONTINUES_FILES + operator.id().toHexString());
   }
 
   /** Returns why a job that has not enabled checkpoints does not get Cairn's default ones. */

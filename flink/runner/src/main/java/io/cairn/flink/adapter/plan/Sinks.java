@@ -28,7 +28,35 @@ final class Sinks {
   /** The types with which connectors let a job switch their transactions off. */
   private static final Set<String> GUARANTEES = Set.of("DeliveryGuarantee", "Semantic");
 
+  /** Matches the file sinks of the DataStream API, and the operator of that of SQL. */
+  private static final Pattern FILES =
+      Pattern.compile(
+          "org\\.apache\\.flink\\..*\\.(FileSink|StreamingFileSink|AbstractStreamingWriter)");
+
   private Sinks() {}
+
+  /** Returns whether an operator writes files that its next attempt may continue. */
+  static boolean continuesFiles(StreamNode node) {
+    StreamOperatorFactory<?> factory = node.getOperatorFactory();
+    if (factory instanceof SinkWriterOperatorFactory<?, ?> writer) {
+      return isA(FILES, writer.getSink());
+    }
+    return factory instanceof SimpleOperatorFactory<?> simple
+        && isA(
+            FILES,
+            simple.getOperator() instanceof AbstractUdfStreamOperator<?, ?> operator
+                ? operator.getUserFunction()
+                : simple.getOperator());
+  }
+
+  private static boolean isA(Pattern classes, Object part) {
+    for (Class<?> type = part.getClass(); type != null; type = type.getSuperclass()) {
+      if (classes.matcher(type.getName()).matches()) {
+        return true;
+      }
+    }
+    return false;
+  }
 
   /** Returns whether an operator is a sink that is not known to hold its output back. */
   static boolean writesAtOnce(StreamNode node) {
@@ -43,11 +71,7 @@ final class Sinks {
   }
 
   private static boolean writesAtOnce(Serializable sink) {
-    boolean commits = sink instanceof SupportsCommitter;
-    for (Class<?> type = sink.getClass(); type != null; type = type.getSuperclass()) {
-      commits |= COMMITTING.matcher(type.getName()).matches();
-    }
-    return commits
+    return (sink instanceof SupportsCommitter || isA(COMMITTING, sink))
         ? hasWeakerGuarantee(sink)
         : !DISCARDING.matcher(sink.getClass().getName()).matches();
   }

@@ -39,6 +39,11 @@ final class InputPort implements FlinkInterfaces.OperatorInput<Object> {
       ThrowingConsumer<LatencyMarker, Exception> latencyMarkers,
       ThrowingConsumer<RecordAttributes, Exception> attributes) {
 
+    Methods guardedBy(UnfencedSinks sinks) {
+      return new Methods(
+          sinks.guardHead(records), watermarks, statuses, latencyMarkers, attributes);
+    }
+
     static Methods of(Input<Object> input) {
       return new Methods(
           RecordProcessorUtils.getRecordProcessor(input),

@@ -50,7 +50,10 @@ final class NetworkInputs implements ChainInput {
   private int lastInput;
 
   NetworkInputs(
-      OperatorChain<Object, ?> chain, StreamConfig config, SubtaskEnvironment environment) {
+      OperatorChain<Object, ?> chain,
+      StreamConfig config,
+      SubtaskEnvironment environment,
+      @Nullable UnfencedSinks sinks) {
     ClassLoader loader = environment.getUserCodeClassLoader().asClassLoader();
     StreamOperator<?> operator = chain.getMainOperator();
     refuseUnsupported(operator, config.getInputs(loader), environment.wiring());
@@ -69,7 +72,8 @@ final class NetworkInputs implements ChainInput {
       channels[input] += senders.get(gate).count();
     }
     for (int i = 0; i < inputs.size(); i++) {
-      ports.add(new InputPort(inputs.get(i), config.getTypeSerializerIn(i, loader), channels[i]));
+      InputPort.Methods methods = sinks == null ? inputs.get(i) : inputs.get(i).guardedBy(sinks);
+      ports.add(new InputPort(methods, config.getTypeSerializerIn(i, loader), channels[i]));
     }
     for (int gate = 0; gate < senders.size(); gate++) {
       portOfGate[gate] = ports.get(inputOf(edges.get(gate)));

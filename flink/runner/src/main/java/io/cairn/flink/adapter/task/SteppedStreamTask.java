@@ -64,7 +64,11 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
   private final SubtaskEnvironment environment;
   private final BareContext context;
   private final Mailbox mailbox;
+  private final StreamTaskActionExecutor lock;
+
+  /** Takes the lock, and passes the gate of any sinks without fencing. */
   private final StreamTaskActionExecutor checkpointLock;
+
   private final KeyedBackends keyedState;
   private final Endpoints endpoints = new Endpoints();
 
@@ -82,18 +86,22 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
   private long sweptNanos = System.nanoTime();
   private @Nullable ChainInput input;
 
-  private SteppedStreamTask(SubtaskEnvironment environment, StreamTaskActionExecutor lock)
+  private SteppedStreamTask(
+      SubtaskEnvironment environment,
+      StreamTaskActionExecutor lock,
+      StreamTaskActionExecutor guarded)
       throws Exception {
     super(
         environment,
         null,
         (thread, cause) -> environment.failExternally(cause),
-        lock,
+        guarded,
         environment.mailbox());
     this.environment = environment;
     this.context = environment.wiring().context();
     this.mailbox = environment.mailbox();
-    this.checkpointLock = lock;
+    this.lock = lock;
+    this.checkpointLock = guarded;
     this.keyedState = new KeyedBackends(context.rows(), environment.getJobConfiguration());
     this.heldBack =
         environment.getMetricGroup().getIOMetricGroup().getSoftBackPressuredTimePerSecond();
@@ -101,11 +109,12 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
 
   static SteppedStreamTask create(SubtaskEnvironment environment) throws Exception {
     String kind = environment.wiring().vertex().invokableClassName();
-    return new SteppedStreamTask(
-        environment,
+    StreamTaskActionExecutor lock =
         kind.equals(SourceStreamTask.class.getName())
             ? new CheckpointLock()
-            : StreamTaskActionExecutor.IMMEDIATE);
+            : StreamTaskActionExecutor.IMMEDIATE;
+    return new SteppedStreamTask(
+        environment, lock, UnfencedSinks.around(lock, environment.wiring()));
   }
 
   /**
@@ -177,6 +186,10 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
   @Override
   @SuppressWarnings("unchecked") // the chain's output has the type of its first operator
   protected void init() throws Exception {
+    UnfencedSinks sinks = checkpointLock instanceof UnfencedSinks guarded ? guarded : null;
+    if (sinks != null) {
+      sinks.watch(operatorChain);
+    }
     for (var operator : operatorChain.getAllOperators()) {
       mailbox.calls().watch(operator.getStreamOperator());
       endpoints.watch(operator.getStreamOperator());
@@ -187,11 +200,11 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
       refuseIf(source.getSourceReader() instanceof ExternallyInducedSourceReader);
       input = new ReaderInput((SourceOperator<Object, ?>) source, operatorChain, context, mailbox);
     } else if (mainOperator instanceof StreamSource<?, ?> source
-        && checkpointLock instanceof CheckpointLock lock) {
+        && lock instanceof CheckpointLock own) {
       refuseIf(source.getUserFunction() instanceof ExternallyInducedSource);
-      input = new FunctionInput((StreamSource<Object, ?>) source, operatorChain, lock, environment);
+      input = new FunctionInput((StreamSource<Object, ?>) source, operatorChain, own, environment);
     } else {
-      NetworkInputs inputs = new NetworkInputs(operatorChain, configuration, environment);
+      NetworkInputs inputs = new NetworkInputs(operatorChain, configuration, environment, sinks);
       environment
           .getMetricGroup()
           .gauge(MetricNames.IO_CURRENT_INPUT_WATERMARK, inputs::watermarkMillis);
@@ -441,14 +454,26 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
     if (Thread.interrupted()) {
       throw new InterruptedException(); // the next call would forget that the task must stop
     }
-    cleanUp(null);
+    if (checkpointLock instanceof UnfencedSinks sinks) {
+      sinks.closeRegularly(() -> cleanUp(null));
+    } else {
+      cleanUp(null);
+    }
     keyedState.flush();
     reportAccumulators();
   }
 
   /** Closes the operators in whatever state they are. */
   void abort() throws Exception {
-    IOUtils.closeAll(this::cancel, () -> cleanUp(null));
+    IOUtils.closeAll(this::cancel, this::closeGuarded, () -> cleanUp(null));
+  }
+
+  private void closeGuarded() throws Exception {
+    if (checkpointLock instanceof UnfencedSinks sinks) {
+      var chain = operatorChain;
+      operatorChain = null; // Flink would close all operators, and so flush the sinks.
+      sinks.abort(chain);
+    }
   }
 
   @Override

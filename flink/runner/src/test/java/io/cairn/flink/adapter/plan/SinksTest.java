@@ -3,6 +3,7 @@ package io.cairn.flink.adapter.plan;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.connector.base.DeliveryGuarantee;
@@ -19,6 +20,11 @@ import org.junit.jupiter.api.Test;
 @SuppressWarnings({"deprecation", "serial"})
 final class SinksTest {
   private static boolean writesAtOnce(Consumer<DataStream<Long>> sink) {
+    return hasOperator(sink, Plan::writesAtOnce);
+  }
+
+  private static boolean hasOperator(
+      Consumer<DataStream<Long>> sink, BiPredicate<Plan, ChainedOperator> trait) {
     Plan plan =
         ProgramRunner.plan(
             () -> {
@@ -30,7 +36,7 @@ final class SinksTest {
             SinksTest.class.getClassLoader());
     return plan.vertices().stream()
         .flatMap(vertex -> vertex.operators().stream())
-        .anyMatch(plan::writesAtOnce);
+        .anyMatch(operator -> trait.test(plan, operator));
   }
 
   /** Returns a sink that has a committer whatever its guarantee is, as Kafka's sink does. */
@@ -53,5 +59,15 @@ final class SinksTest {
     assertFalse(
         writesAtOnce(numbers -> numbers.sinkTo(committing(DeliveryGuarantee.EXACTLY_ONCE))));
     assertFalse(writesAtOnce(numbers -> numbers.sinkTo(new DiscardingSink<>())));
+  }
+
+  @Test
+  void aSinkLacksFencingIfItWritesAtOnceOrContinuesFiles() {
+    assertTrue(hasOperator(numbers -> numbers.sinkTo(new PrintSink<>()), Plan::lacksFencing));
+    assertTrue(
+        hasOperator(
+            numbers -> numbers.sinkTo(committing(DeliveryGuarantee.EXACTLY_ONCE)),
+            Plan::lacksFencing));
+    assertFalse(hasOperator(numbers -> numbers.sinkTo(new DiscardingSink<>()), Plan::lacksFencing));
   }
 }
