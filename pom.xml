@@ -54,6 +54,7 @@
     <module>chaos-tests</module>
     <module>flink/test-cluster</module>
     <module>flink/tests</module>
+    <module>flink/connector-tests</module>
   </modules>
 
   <properties>
@@ -724,7 +725,6 @@
         <module>benchmarks</module>
         <module>flink/planner-tests</module>
         <module>flink/conformance</module>
-        <module>flink/connector-tests</module>
         <module>flink/tests-1.20</module>
         <module>flink/distribution-tests</module>
       </modules>

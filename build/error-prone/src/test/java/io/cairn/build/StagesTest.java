@@ -59,7 +59,7 @@ class StagesTest {
           chaos-tests | @Tag("full") class NewIT { @Tag("containers") @Test void a() {} }
           benchmarks | @Tag("slow") class NewTest { @Test void a() {} }
           benchmarks/flink | class NewTest { @Test void a() {} }
-          flink/connector-tests | class NewIT { @ParameterizedTest void a(int i) {} }
+          flink/distribution-tests | class NewIT { @ParameterizedTest void a(int i) {} }
           flink/planner-tests | class NewTest extends SuiteOfFlink {}
           """)
   void aPlantedTestWithoutAStageIsFound(String module, String source, @TempDir Path directory)
