@@ -29,8 +29,8 @@ final class JobOptions {
       names = {"-s", "--fromSavepoint"},
       paramLabel = "SAVEPOINT",
       description =
-          "Start from the directory of a canonical savepoint of Flink, or from the savepoint"
-              + " JOB/NAME of Cairn.")
+          "Start from the directory of a savepoint or retained checkpoint of Flink, or from the"
+              + " savepoint JOB/NAME of Cairn.")
   private @Nullable String savepoint;
 
   @Option(

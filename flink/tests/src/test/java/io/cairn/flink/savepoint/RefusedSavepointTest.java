@@ -17,7 +17,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.flink.api.common.typeinfo.Types;
-import org.apache.flink.core.execution.SavepointFormatType;
 import org.apache.flink.streaming.api.datastream.DataStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,8 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Starts jobs from savepoints of Flink that they cannot use, and exports to the wrong places. */
 @Tag("full")
 final class RefusedSavepointTest {
-  private static final String CANONICAL =
-      "take a savepoint with 'flink savepoint --type canonical', and start from that";
   private static final String COPY_AGAIN =
       "copy the savepoint's whole directory again, or take another savepoint";
 
@@ -38,8 +35,6 @@ final class RefusedSavepointTest {
 
   private static OnFlink flink;
   private static Path original;
-  private static Path ofBackend;
-  private static String checkpoint;
 
   @TempDir Path directory;
 
@@ -58,13 +53,8 @@ final class RefusedSavepointTest {
         flink.start(
             new Trip(shared, END, RefusedSavepointTest::steps)
                 .leg(2, 100)
-                .with(
-                    "execution.checkpointing.externalized-checkpoint-retention",
-                    "RETAIN_ON_CANCELLATION")
                 .with("execution.checkpointing.data-inline-threshold", "0"));
-    checkpoint = job.readTo(100).checkpoint();
-    ofBackend = job.savepoint(SavepointFormatType.NATIVE);
-    original = job.savepointAndCancel();
+    original = job.readTo(100).savepointAndCancel();
   }
 
   @AfterAll
@@ -83,7 +73,7 @@ final class RefusedSavepointTest {
   }
 
   /** Returns the reason of a refusal, which must be one line that names the savepoint. */
-  private static String refusalOf(Trip.Leg leg) {
+  static String refusalOf(Trip.Leg leg) {
     String message =
         assertThrows(JobDefinitionException.class, () -> OnCairn.plan(leg)).getMessage();
     assertTrue(message.matches("cannot start from \\S+: .*"), message);
@@ -179,26 +169,12 @@ final class RefusedSavepointTest {
   }
 
   @Test
-  void aNativeSavepointIsRefused() {
-    assertEquals(
-        "the keyed state of 'Totals' has the native format of a state backend: " + CANONICAL,
-        refusalOf(leg.from(ofBackend)));
-  }
-
-  @Test
-  void aCheckpointIsRefused() {
-    assertEquals(
-        "it is a checkpoint, which belongs to its Flink job: " + CANONICAL,
-        refusalOf(leg.from(checkpoint)));
-  }
-
-  @Test
   void aPathWithoutMetadataIsRefused() throws IOException {
     Files.delete(savepoint.resolve("_metadata"));
     for (Path path : List.of(savepoint, directory.resolve("absent"))) {
       assertEquals(
           "there is no file _metadata: name the directory that Flink has printed when the"
-              + " savepoint was complete",
+              + " savepoint was complete, or the directory chk-N of a retained checkpoint",
           refusalOf(leg.from(path)));
     }
   }

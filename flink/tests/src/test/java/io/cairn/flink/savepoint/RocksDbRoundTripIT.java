@@ -2,15 +2,8 @@ package io.cairn.flink.savepoint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.api.JobDefinitionException;
 import java.nio.file.Path;
-import java.util.List;
-import org.apache.flink.core.execution.SavepointFormatType;
-import org.apache.flink.runtime.state.IncrementalKeyedStateHandle;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,35 +21,22 @@ final class RocksDbRoundTripIT {
   }
 
   @Test
-  void aCanonicalSavepointGoesBothWaysAndANativeOneIsRefused() throws Exception {
+  void aCanonicalSavepointGoesBothWays() throws Exception {
     Trip trip = new Trip(directory.resolve("trip"), END, Medley::first);
-    List<String> savepoints =
+    String savepoint =
         OtherProcess.onFlink(
             directory,
             HEAP_MEBIBYTES,
             flink -> {
               OnFlink.Job job = flink.start(onRocksDb(trip.leg(2, 500))).readTo(200);
-              job.awaitEndedSubtask(Medley.RULES).readTo(500);
-              Path ofBackend = job.savepoint(SavepointFormatType.NATIVE);
-              return List.of(ofBackend.toString(), job.savepointAndCancel().toString());
+              return job.awaitEndedSubtask(Medley.RULES)
+                  .readTo(500)
+                  .savepointAndCancel()
+                  .toString();
             });
 
-    Path ofBackend = Path.of(savepoints.get(0));
-    assertInstanceOf(
-        IncrementalKeyedStateHandle.class,
-        Savepoints.operator(ofBackend, "totals")
-            .getState(0)
-            .getManagedKeyedState()
-            .iterator()
-            .next());
-    String refusal =
-        assertThrows(
-                JobDefinitionException.class, () -> OnCairn.plan(trip.leg(2, END).from(ofBackend)))
-            .getMessage();
-    assertTrue(refusal.contains("has the native format of a state backend"), refusal);
-
     String exported;
-    try (OnCairn cairn = OnCairn.start(onRocksDb(trip.leg(3, 1_100)).from(savepoints.get(1)))) {
+    try (OnCairn cairn = OnCairn.start(onRocksDb(trip.leg(3, 1_100)).from(savepoint))) {
       cairn.readTo(700);
       cairn.job().checkpoint();
       cairn.kill();

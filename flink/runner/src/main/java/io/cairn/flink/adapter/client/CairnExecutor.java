@@ -10,6 +10,7 @@ import io.cairn.flink.adapter.plan.FormerChains;
 import io.cairn.flink.adapter.plan.Plan;
 import io.cairn.flink.adapter.plan.PlanFile;
 import io.cairn.flink.adapter.plan.Planner;
+import io.cairn.flink.adapter.savepoint.FlinkSavepoint;
 import io.cairn.flink.adapter.secret.SecretCheck;
 import java.io.IOException;
 import java.net.URI;
@@ -82,6 +83,7 @@ public final class CairnExecutor implements PipelineExecutor {
       plan = Planner.plan(graph, planned, withJars, former);
       secrets.finish(plan.submission().ignoredSettings(), cluster::warn);
       jars.addAll(reporterPlugins(plan, withJars));
+      explainImport(plan, withJars);
     }
     Plan.Submission submission = plan.submission();
     cluster.ignored(submission.ignoredSettings());
@@ -110,6 +112,15 @@ public final class CairnExecutor implements PipelineExecutor {
       // However soon a job fails, the program gets the same exception as on Flink.
       long failed = cluster.failedJob(e).orElseThrow(() -> e);
       throw new CairnJobClient(cluster, failed, loader).failure(e);
+    }
+  }
+
+  /** Tells the user what a job that starts from Flink's files needs of them. */
+  private void explainImport(Plan plan, ClassLoader classes) throws IOException {
+    if (plan.savepoint().isPresent()) {
+      FlinkSavepoint origin = FlinkSavepoint.read(plan.savepoint().get().path(), classes);
+      origin.warningOfNewer().ifPresent(cluster::warn);
+      cluster.note(origin.neededUntil(plan.takesAllCheckpoints()));
     }
   }
 

@@ -38,6 +38,8 @@ import org.apache.flink.streaming.api.operators.collect.CollectSinkAddressEvent;
 import org.apache.flink.util.FlinkException;
 import org.apache.flink.util.InstantiationUtil;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Does for one attempt of a job what Flink's JobManager does for the job's operators. This class
@@ -55,6 +57,7 @@ import org.jspecify.annotations.Nullable;
  * subtasks.
  */
 final class JobControl {
+  private static final Logger LOG = LoggerFactory.getLogger(JobControl.class);
 
   /** The most requests of the job's client that may wait for their answers. */
   private static final int MAX_UNANSWERED = 64;
@@ -85,6 +88,9 @@ final class JobControl {
   private boolean hasState;
   private long restoredId = Message.NO_CHECKPOINT;
   private Optional<String> origin = Optional.empty();
+
+  /** Whether a restart would read the savepoint of Flink again. */
+  private boolean needsOrigin;
 
   private boolean going;
   private boolean stopping;
@@ -122,6 +128,7 @@ final class JobControl {
         restored.map(ControlState::chains).orElse(List.of()), plan, context);
     restoredId = restored.map(ControlState::checkpointId).orElse(Message.NO_CHECKPOINT);
     origin = restored.flatMap(ControlState::origin);
+    needsOrigin = origin.isPresent() && !hasState;
     checkpoints =
         new JobCheckpoints(
             new JobCheckpoints.Parts(plan, context, coordinators, outbox, subtasks, secrets),
@@ -361,6 +368,13 @@ final class JobControl {
     undecided.headSet(checkpointId, true).clear();
     rejoins.forEach(vertex -> vertex.completed(checkpointId));
     checkpoints().completed(checkpointId);
+    if (needsOrigin && plan.takesAllCheckpoints()) {
+      needsOrigin = false;
+      LOG.info(
+          "checkpoint {} is complete, so the job no longer needs Flink's files of {}",
+          checkpointId,
+          origin.orElseThrow());
+    }
     work();
   }
 

@@ -1,6 +1,6 @@
 package io.cairn.flink.adapter.savepoint;
 
-import io.cairn.api.bare.RowStore;
+import io.cairn.api.bare.BareContext;
 import io.cairn.flink.adapter.state.StoredKeyedState;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -8,8 +8,10 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.apache.flink.runtime.OperatorIDPair;
+import org.apache.flink.runtime.checkpoint.CheckpointProperties;
 import org.apache.flink.runtime.checkpoint.OperatorState;
 import org.apache.flink.runtime.checkpoint.OperatorSubtaskState;
 import org.apache.flink.runtime.checkpoint.RoundRobinOperatorStateRepartitioner;
@@ -20,16 +22,18 @@ import org.apache.flink.runtime.checkpoint.metadata.CheckpointMetadata;
 import org.apache.flink.runtime.jobgraph.JobGraph;
 import org.apache.flink.runtime.jobgraph.OperatorID;
 import org.apache.flink.runtime.state.CompletedCheckpointStorageLocation;
+import org.apache.flink.runtime.state.IncrementalRemoteKeyedStateHandle;
 import org.apache.flink.runtime.state.KeyGroupRange;
 import org.apache.flink.runtime.state.KeyGroupRangeAssignment;
 import org.apache.flink.runtime.state.KeyGroupsSavepointStateHandle;
+import org.apache.flink.runtime.state.KeyGroupsStateHandle;
 import org.apache.flink.runtime.state.KeyedStateHandle;
 import org.apache.flink.runtime.state.OperatorStateHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A canonical savepoint of Flink, from which a job starts on Cairn. An instance holds only the
- * savepoint's metadata. The state is read when Flink's operators are opened.
+ * A savepoint or a retained checkpoint of Flink, from which a job starts on Cairn. An instance
+ * holds only the metadata. The state is read when Flink's operators are opened.
  *
  * <p>The client calls {@link #applyTo} when it submits the job. The tasks read the savepoint at
  * each start until the job has a checkpoint of its own. They never change or delete it.
@@ -76,6 +80,37 @@ public final class FlinkSavepoint {
     return metadata.getCheckpointId();
   }
 
+  /** Returns whether this is a checkpoint. Old versions of Flink have not recorded that. */
+  boolean isCheckpoint() {
+    CheckpointProperties properties = metadata.getCheckpointProperties();
+    return properties != null && !properties.isSavepoint();
+  }
+
+  /**
+   * Returns the line that tells the user for how long Cairn needs Flink's files.
+   *
+   * @param takesCheckpoints whether the job takes checkpoints while it runs
+   */
+  public String neededUntil(boolean takesCheckpoints) {
+    return ("Keep %s%s until the job has %s. Cairn only reads these files, and does not need them"
+            + " afterwards.")
+        .formatted(
+            location,
+            isCheckpoint() ? " and the files that it shares with other checkpoints" : "",
+            takesCheckpoints ? "completed its first checkpoint on Cairn" : "ended");
+  }
+
+  /** Returns a warning if Flink's job has completed a checkpoint after this one. */
+  public Optional<String> warningOfNewer() {
+    return (isCheckpoint() ? SavepointFiles.newerThan(location) : Optional.<String>empty())
+        .map(
+            newer ->
+                ("Flink has completed the newer checkpoint %s, so this job repeats output that"
+                        + " Flink has committed; to avoid that, end Flink's job and start from its"
+                        + " last checkpoint")
+                    .formatted(newer));
+  }
+
   /**
    * Checks that a job can start from this savepoint. Each vertex that has no maximum parallelism
    * yet gets the maximum parallelism of its stored state, so this method must be called before a
@@ -83,7 +118,7 @@ public final class FlinkSavepoint {
    *
    * @param allowNonRestoredState whether state may be dropped if no operator of the job claims it
    * @return a line for each operator whose state is dropped
-   * @throws SavepointRefusedException if the savepoint is not canonical, or does not fit the job
+   * @throws SavepointRefusedException if the savepoint cannot be read, or does not fit the job
    */
   public List<String> applyTo(JobGraph job, boolean allowNonRestoredState)
       throws SavepointRefusedException {
@@ -142,33 +177,45 @@ public final class FlinkSavepoint {
    * @param chain the operators of the subtask's vertex
    * @throws IOException if a file cannot be read, or the thread is interrupted
    */
-  void copyKeyedState(List<OperatorIDPair> chain, int subtask, int parallelism, RowStore rows)
-      throws IOException {
-    StoredKeyedState target = new StoredKeyedState(rows, loader);
+  void copyKeyedState(List<OperatorIDPair> chain, BareContext task) throws IOException {
+    StoredKeyedState tables = new StoredKeyedState(task.rows(), loader);
     for (OperatorIDPair operator : chain) {
       OperatorState state = find(operator);
       if (state == null || !SavepointCheck.isKeyed(state)) {
         continue;
       }
-      int keyGroups = state.getMaxParallelism();
-      KeyGroupRange range =
-          KeyGroupRangeAssignment.computeKeyGroupRangeForOperatorIndex(
-              keyGroups, parallelism, subtask);
-      for (KeyedStateHandle handle :
-          StateAssignmentOperation.getManagedKeyedStateHandles(state, range)) {
-        try {
-          if (!(handle instanceof KeyGroupsSavepointStateHandle canonical)) {
-            throw new IOException("it is not in the canonical format");
-          }
-          KeyedStateFile.read(
-              canonical, target, operator.getGeneratedOperatorID(), keyGroups, loader);
-        } catch (IOException e) {
-          throw new IOException(
-              "cannot copy the keyed state of %s from the Flink savepoint %s: %s"
-                  .formatted(SavepointCheck.describe(state), location, e),
-              e);
-        }
+      OperatorID id = operator.getGeneratedOperatorID();
+      try {
+        copy(state, new KeyedTarget(tables, id, state.getMaxParallelism(), loader), task);
+      } catch (IOException e) {
+        // The cause comes first, because the line of a task's failure has a limited length.
+        throw new IOException(
+            "cannot copy Flink's keyed state: %s; it is the state of %s in %s"
+                .formatted(e, SavepointCheck.describe(state), location),
+            e);
       }
+    }
+  }
+
+  private static void copy(OperatorState state, KeyedTarget target, BareContext task)
+      throws IOException {
+    KeyGroupRange owned =
+        KeyGroupRangeAssignment.computeKeyGroupRangeForOperatorIndex(
+            target.maxParallelism(), task.task().parallelism(), task.task().instance());
+    for (KeyedStateHandle handle :
+        StateAssignmentOperation.getManagedKeyedStateHandles(state, owned)) {
+      if (handle instanceof KeyGroupsSavepointStateHandle canonical) {
+        KeyedStateFile.read(canonical, target);
+      } else if (handle instanceof KeyGroupsStateHandle ofHeap) {
+        HeapStateFile.read(ofHeap, target);
+      } else if (handle instanceof IncrementalRemoteKeyedStateHandle database) {
+        RocksDbFiles.read(database, owned, target, task.scratchDirectory());
+      } else {
+        throw new IOException("its format has changed since the job was submitted");
+      }
+    }
+    for (KeyedStateHandle timers : StateAssignmentOperation.getRawKeyedStateHandles(state, owned)) {
+      HeapTimersFile.read((KeyGroupsStateHandle) timers, target);
     }
   }
 
@@ -211,6 +258,10 @@ public final class FlinkSavepoint {
   @Nullable OperatorState find(OperatorIDPair operator) {
     OperatorState byHash = operator.getUserDefinedOperatorID().map(states::get).orElse(null);
     return byHash != null ? byHash : states.get(operator.getGeneratedOperatorID());
+  }
+
+  ClassLoader loader() {
+    return loader;
   }
 
   CheckpointMetadata metadata() {

@@ -2,19 +2,15 @@ package io.cairn.flink.adapter.savepoint;
 
 import io.cairn.flink.adapter.state.KeyedStateReader;
 import io.cairn.flink.adapter.state.KeyedStateWriter;
-import io.cairn.flink.adapter.state.StoredKeyedState;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.apache.flink.core.fs.FSDataInputStream;
-import org.apache.flink.core.memory.DataInputViewStreamWrapper;
-import org.apache.flink.runtime.jobgraph.OperatorID;
 import org.apache.flink.runtime.state.CheckpointStateOutputStream;
 import org.apache.flink.runtime.state.KeyGroupRangeOffsets;
 import org.apache.flink.runtime.state.KeyGroupsSavepointStateHandle;
@@ -22,7 +18,6 @@ import org.apache.flink.runtime.state.KeyGroupsStateHandle;
 import org.apache.flink.runtime.state.KeyValueStateIterator;
 import org.apache.flink.runtime.state.KeyedBackendSerializationProxy;
 import org.apache.flink.runtime.state.SnappyStreamCompressionDecorator;
-import org.apache.flink.runtime.state.metainfo.StateMetaInfoSnapshot;
 
 /**
  * Copies keyed state and timers between a task's key-value tables and a file of a canonical
@@ -50,22 +45,10 @@ public final class KeyedStateFile {
   private KeyedStateFile() {}
 
   /** Copies the key groups of a handle into the tables of an operator. */
-  static void read(
-      KeyGroupsStateHandle handle,
-      StoredKeyedState target,
-      OperatorID operator,
-      int maxParallelism,
-      ClassLoader loader)
-      throws IOException {
+  static void read(KeyGroupsStateHandle handle, KeyedTarget target) throws IOException {
+    KeyedBackendSerializationProxy<?> header = KeyedTarget.readHeader(handle, target.loader());
+    List<KeyedStateWriter.Entries> states = target.declare(header);
     try (FSDataInputStream file = handle.openInputStream()) {
-      KeyedBackendSerializationProxy<?> header = new KeyedBackendSerializationProxy<>(loader);
-      header.read(new DataInputViewStreamWrapper(new BufferedInputStream(file)));
-      KeyedStateWriter writer =
-          target.writer(operator, maxParallelism, header.getKeySerializerSnapshot());
-      List<KeyedStateWriter.Entries> states = new ArrayList<>();
-      for (StateMetaInfoSnapshot state : header.getStateMetaInfoSnapshots()) {
-        states.add(writer.declare(state));
-      }
       for (int group : handle.getKeyGroupRange()) {
         long offset = handle.getOffsetForKeyGroup(group);
         if (offset == 0) {
@@ -162,7 +145,7 @@ public final class KeyedStateFile {
     }
   }
 
-  private static void checkInterrupt() throws InterruptedIOException {
+  static void checkInterrupt() throws InterruptedIOException {
     if (Thread.currentThread().isInterrupted()) {
       throw new InterruptedIOException("interrupted while copying keyed state");
     }

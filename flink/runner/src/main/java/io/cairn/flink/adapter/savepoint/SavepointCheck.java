@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.apache.flink.runtime.OperatorIDPair;
-import org.apache.flink.runtime.checkpoint.CheckpointProperties;
 import org.apache.flink.runtime.checkpoint.MasterState;
 import org.apache.flink.runtime.checkpoint.OperatorState;
 import org.apache.flink.runtime.checkpoint.OperatorSubtaskState;
@@ -18,16 +17,12 @@ import org.apache.flink.runtime.jobgraph.JobEdge;
 import org.apache.flink.runtime.jobgraph.JobGraph;
 import org.apache.flink.runtime.jobgraph.JobVertex;
 import org.apache.flink.runtime.jobgraph.OperatorID;
-import org.apache.flink.runtime.state.KeyGroupsSavepointStateHandle;
 
 /**
  * Decides at submission whether a job can start from a savepoint. It refuses what Flink would
- * refuse, and also state in a format that only one of Flink's backends can read.
+ * refuse, and also state in a {@linkplain FormatCheck format that Cairn cannot read}.
  */
 final class SavepointCheck {
-  private static final String TAKE_CANONICAL =
-      "take a savepoint with 'flink savepoint --type canonical', and start from that";
-
   /** How many subtasks of an operator had ended before the savepoint. */
   private enum Ended {
     NONE,
@@ -46,19 +41,10 @@ final class SavepointCheck {
 
   /** Runs all checks, and returns a line for each state that is dropped. */
   List<String> run(boolean allowNonRestoredState) throws SavepointRefusedException {
-    checkIsSavepoint();
-    for (JobVertex vertex : job.getVertices()) {
-      for (OperatorIDPair operator : vertex.getOperatorIDs()) {
-        OperatorState state = savepoint.find(operator);
-        // As in Flink, state under the generated id counts as claimed even if the operator restores
-        // the state under its uid hash instead.
-        claimed.add(operator.getGeneratedOperatorID());
-        if (state != null) {
-          claimed.add(state.getOperatorID());
-          checkFormat(state, vertex);
-          checkFiles(state);
-        }
-      }
+    try {
+      checkReadable();
+    } catch (IOException e) {
+      throw new SavepointRefusedException(savepoint.location(), e);
     }
     List<String> dropped = unclaimed();
     if (!dropped.isEmpty() && !allowNonRestoredState) {
@@ -74,44 +60,22 @@ final class SavepointCheck {
     return dropped.stream().map(owner -> "The state of " + owner + " is dropped.").toList();
   }
 
-  /**
-   * Refuses a checkpoint, because its Flink job may delete it at any time, even while Cairn's tasks
-   * read it.
-   */
-  private void checkIsSavepoint() throws SavepointRefusedException {
-    // In old versions of Flink, the metadata does not tell a savepoint from a checkpoint.
-    CheckpointProperties properties = savepoint.metadata().getCheckpointProperties();
-    if (properties != null && !properties.isSavepoint()) {
-      throw refused("it is a checkpoint, which belongs to its Flink job: %s", TAKE_CANONICAL);
+  /** Finds the state that the job claims, and checks that the tasks can read it. */
+  private void checkReadable() throws IOException {
+    for (OperatorState state : savepoint.metadata().getOperatorStates()) {
+      FormatCheck.checkAligned(state);
     }
-  }
-
-  private void checkFiles(OperatorState state) throws SavepointRefusedException {
-    try {
-      SavepointFiles.checkLengths(state);
-    } catch (IOException e) {
-      throw new SavepointRefusedException(savepoint.location(), e);
-    }
-  }
-
-  private void checkFormat(OperatorState state, JobVertex vertex) throws SavepointRefusedException {
-    for (OperatorSubtaskState subtask : state.getStates()) {
-      if (!subtask.getManagedKeyedState().stream()
-          .allMatch(KeyGroupsSavepointStateHandle.class::isInstance)) {
-        throw refused(
-            "the keyed state of '%s' has the native format of a state backend: %s",
-            vertex.getName(), TAKE_CANONICAL);
-      }
-      if (subtask.getInputChannelState().hasState()
-          || subtask.getResultSubpartitionState().hasState()) {
-        throw refused(
-            "it is an unaligned checkpoint with in-flight records of '%s': %s",
-            vertex.getName(), TAKE_CANONICAL);
-      }
-      if (subtask.getRawKeyedState().hasState()) {
-        throw refused(
-            "'%s' has raw keyed state, which Cairn cannot store: use managed keyed state, and %s",
-            vertex.getName(), TAKE_CANONICAL);
+    for (JobVertex vertex : job.getVertices()) {
+      for (OperatorIDPair operator : vertex.getOperatorIDs()) {
+        OperatorState state = savepoint.find(operator);
+        // As in Flink, state under the generated id counts as claimed even if the operator restores
+        // the state under its uid hash instead.
+        claimed.add(operator.getGeneratedOperatorID());
+        if (state != null) {
+          claimed.add(state.getOperatorID());
+          SavepointFiles.checkLengths(state, savepoint.isCheckpoint());
+          FormatCheck.checkKeyed(state, vertex.getName(), savepoint.loader());
+        }
       }
     }
   }
@@ -184,7 +148,9 @@ final class SavepointCheck {
   }
 
   static boolean isKeyed(OperatorState state) {
-    return state.getStates().stream().anyMatch(each -> each.getManagedKeyedState().hasState());
+    return state.getStates().stream()
+        .anyMatch(
+            each -> each.getManagedKeyedState().hasState() || each.getRawKeyedState().hasState());
   }
 
   /** Checks that no record can reach a subtask that has ended. */

@@ -34,8 +34,7 @@ public final class SubtaskImport {
     this.chain = List.copyOf(chain);
     this.context = context;
     this.loader = loader;
-    savepoint.copyKeyedState(
-        chain, context.task().instance(), context.task().parallelism(), context.rows());
+    savepoint.copyKeyedState(chain, context);
   }
 
   /**
