@@ -246,6 +246,36 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Flink's fork of RocksDB has the class names of Cairn's, so only other processes get it. -->
+            <id>flink-rocksdb</id>
+            <phase>process-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/flink-rocksdb</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.apache.flink</groupId>
+                  <artifactId>flink-statebackend-rocksdb</artifactId>
+                  <version>${flink.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.ververica</groupId>
+                  <artifactId>frocksdbjni</artifactId>
+                  <version>6.20.3-ververica-2.0</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
@@ -259,7 +289,7 @@
                 <delete dir="${project.build.directory}/shared-tests" quiet="true"/>
                 <copy todir="${project.build.directory}/shared-tests" encoding="UTF-8" preservelastmodified="true">
                   <fileset dir="../runner/src/test/java" includes="**/state/Flink*SuiteTest.java **/state/Stores.java **/state/Canonical.java"/>
-                  <fileset dir="../tests/src/test/java" includes="**/savepoint/**" excludes="**/*IT.java **/OtherProcess.java **/RefusedSavepointTest.java"/>
+                  <fileset dir="../tests/src/test/java" includes="**/savepoint/**" excludes="**/*IT.java **/RefusedSavepointTest.java"/>
                   <fileset dir="../planner-tests/src/test/java"/>
                   <filterchain>
                     <tokenfilter>

@@ -122,11 +122,11 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The test of the Helm chart makes an image of Flink from these jars. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <!-- The test of the Helm chart makes an image of Flink from these jars. -->
             <id>flink-jars</id>
             <phase>process-test-classes</phase>
             <goals>
@@ -134,6 +134,30 @@
             </goals>
             <configuration>
               <outputFile>${project.build.directory}/flink.classpath</outputFile>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Flink's fork of RocksDB has the class names of Cairn's, so only other processes get it. -->
+            <id>flink-rocksdb</id>
+            <phase>process-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/flink-rocksdb</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.apache.flink</groupId>
+                  <artifactId>flink-statebackend-rocksdb</artifactId>
+                  <version>${flink.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.ververica</groupId>
+                  <artifactId>frocksdbjni</artifactId>
+                  <version>8.10.0-ververica-1.0</version>
+                </artifactItem>
+              </artifactItems>
             </configuration>
           </execution>
         </executions>
@@ -180,8 +204,8 @@
                 </configuration>
               </execution>
               <execution>
-                <!-- Flink's fork of RocksDB has the class names of Cairn's, so only other processes get it. -->
-                <id>flink-rocksdb</id>
+                <!-- These write the checkpoints that Cairn refuses. -->
+                <id>flink-backends</id>
                 <phase>process-test-resources</phase>
                 <goals>
                   <goal>copy</goal>
@@ -192,13 +216,28 @@
                   <artifactItems>
                     <artifactItem>
                       <groupId>org.apache.flink</groupId>
-                      <artifactId>flink-statebackend-rocksdb</artifactId>
+                      <artifactId>flink-statebackend-changelog</artifactId>
+                      <version>${flink.version}</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.flink</groupId>
+                      <artifactId>flink-statebackend-common</artifactId>
+                      <version>${flink.version}</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.flink</groupId>
+                      <artifactId>flink-dstl-dfs</artifactId>
+                      <version>${flink.version}</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.flink</groupId>
+                      <artifactId>flink-statebackend-forst</artifactId>
                       <version>${flink.version}</version>
                     </artifactItem>
                     <artifactItem>
                       <groupId>com.ververica</groupId>
-                      <artifactId>frocksdbjni</artifactId>
-                      <version>8.10.0-ververica-1.0</version>
+                      <artifactId>forstjni</artifactId>
+                      <version>0.1.8</version>
                     </artifactItem>
                   </artifactItems>
                 </configuration>
