@@ -36,6 +36,8 @@ final class OnFlink {
     settings.set(RestOptions.BIND_ADDRESS, LOOPBACK).set(RestOptions.BIND_PORT, "0");
     // Only RocksDB takes this memory. With the default, it would flush all the time.
     settings.set(TaskManagerOptions.MANAGED_MEMORY_SIZE, MemorySize.ofMebiBytes(SLOTS * 256L));
+    // A test may then start from a checkpoint that is not the last one.
+    settings.setString("execution.checkpointing.num-retained", "2");
     cluster =
         new MiniCluster(
             new MiniClusterConfiguration.Builder()
