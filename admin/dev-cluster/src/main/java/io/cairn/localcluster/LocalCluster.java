@@ -213,6 +213,12 @@ public final class LocalCluster implements JobHandle.Cluster, Closeable {
         "coordinator", id, Jvm.quickStart(COORDINATOR_HEAP_MIB), yaml + surroundings.patience());
   }
 
+  /** Limits the uploads of an agent from its next start on. The value 0 lifts the limit. */
+  public void limitUploads(String id, long bytesPerSecond) {
+    workers.computeIfPresent(
+        id, (same, old) -> new NodeConfigs.Worker(id, old.data(), bytesPerSecond, old.slots()));
+  }
+
   private void startAgent(String id) {
     NodeConfigs.Worker self = Objects.requireNonNull(workers.get(id), () -> "no agent " + id);
     String yaml = NodeConfigs.agent(self, List.copyOf(members.values()), dataDir(id), store);
