@@ -7,7 +7,6 @@ import io.cairn.coordinator.leader.agents.UnfencedAttempt;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.Samples;
 import io.cairn.coordinator.state.event.JobEvent;
-import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.state.value.TaskPhase;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +40,6 @@ final class UnfencedPredecessorTest {
   @Test
   void onlyTheRegionsThatRestartCount() {
     Scenario s = Scenario.withAgents(2);
-    s.apply(new MemberEvent.FormatRaised(5));
     s.apply(new JobEvent.SubmitJob("r1", Samples.apart("job", 2)));
     s.start();
     s.phase(TaskPhase.RUNNING, 0, 1, 2, 3);

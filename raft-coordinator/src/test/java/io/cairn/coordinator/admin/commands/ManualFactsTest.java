@@ -113,7 +113,7 @@ class ManualFactsTest {
         "coordinators in a cluster",
         (long) MemberDirectory.MAX_MEMBERS,
         "agents in a cluster",
-        hidden("rules.AgentRules", "MAX_AGENTS"),
+        hidden("rules.agents.AgentRules", "MAX_AGENTS"),
         "jobs in a cluster, including ended ones",
         (long) ClusterLimits.USUAL.jobs(),
         "summaries of ended checkpoints in a cluster",
