@@ -7,8 +7,8 @@
  * whole schema as {@code docs/coordinator.proto}.
  *
  * <p>This package has no state and no side effects, and any thread may use it. It depends on
- * protobuf and the package {@code checkpoint}. It must not depend on Raft, sockets, files or the
- * blob store. Begin with {@link io.cairn.coordinator.codec.LogCodec}.
+ * protobuf and the package {@code state}. It must not depend on Raft, sockets, files or the blob
+ * store. Begin with {@link io.cairn.coordinator.codec.LogCodec}.
  */
 @NullMarked
 package io.cairn.coordinator.codec;
