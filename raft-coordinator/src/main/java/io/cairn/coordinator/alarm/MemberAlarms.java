@@ -6,7 +6,6 @@ import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.admin.answer.ReplicaInfo.Observations;
 import io.cairn.coordinator.alarm.ReplicaComparison.Verdict;
 import io.cairn.coordinator.http.Failures;
-import io.cairn.coordinator.progress.Trouble;
 import io.cairn.coordinator.state.member.Symptom;
 import io.cairn.process.health.Reading;
 import java.util.ArrayList;

@@ -17,7 +17,6 @@ import io.cairn.coordinator.progress.RecentPaces;
 import io.cairn.coordinator.progress.ReportedProgress;
 import io.cairn.coordinator.progress.TaskCounters;
 import io.cairn.coordinator.progress.TaskPace;
-import io.cairn.coordinator.progress.Trouble;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.sickness.Finding;
 import io.cairn.coordinator.state.model.AgentKill;

@@ -1,7 +1,6 @@
 package io.cairn.coordinator.leader.store;
 
 import io.cairn.admin.answer.ReplicaInfo;
-import io.cairn.coordinator.progress.Trouble;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.storage.blob.StoreTrouble;
 import java.util.Comparator;
