@@ -50,6 +50,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class PlantedBugsTest {
 
   private static final String COORDINATOR = "io.cairn.coordinator.";
+  private static final String RULES = COORDINATOR + "state.rules.";
 
   /** What calls are replaced with. */
   public static final class Wrong {
@@ -177,19 +178,14 @@ class PlantedBugsTest {
 
   @Test
   void anAbortThatIsDecidedAfterTheCompletion() throws Exception {
-    AsmVisitorWrapper bug =
-        MemberSubstitution.relaxed()
-            .method(named("isUnfinished"))
-            .replaceWith(wrong("yes", Object.class))
-            .on(named("abort").or(named("step")));
     planted.mustBeFound(
         Walk.CLUSTER,
         "COMPLETED to ABORTED",
         Map.of(
-            COORDINATOR + "state.rules.checkpoints.AbortRules",
-            bug,
+            RULES + "checkpoints.AbortRules",
+            alwaysTrue("isUnfinished", "abort"),
             COORDINATOR + "protocol.Decision$Abort",
-            bug));
+            alwaysTrue("isUnfinished", "step")));
   }
 
   @Test
@@ -234,7 +230,7 @@ class PlantedBugsTest {
                 .method(named("equals").and(isDeclaredBy(CheckpointId.class)))
                 .replaceWith(wrong("equal", Object.class, Object.class))
                 .on(named("step")),
-            COORDINATOR + "state.rules.attempts.AttemptRules",
+            RULES + "attempts.AttemptRules",
             Advice.to(RestoreWhatWasExpected.class).on(named("start"))));
   }
 
@@ -253,12 +249,7 @@ class PlantedBugsTest {
     planted.mustBeFound(
         Walk.CLUSTER,
         "is to be salvaged, and task",
-        Map.of(
-            COORDINATOR + "protocol.Taking$Salvage",
-            MemberSubstitution.relaxed()
-                .method(named("isEmpty"))
-                .replaceWith(wrong("yes", Object.class))
-                .on(named("step"))));
+        Map.of(COORDINATOR + "protocol.Taking$Salvage", alwaysTrue("isEmpty", "step")));
   }
 
   @Test
@@ -268,7 +259,7 @@ class PlantedBugsTest {
         Walk.CLUSTER,
         "with every snapshot on a disk",
         Map.of(
-            COORDINATOR + "state.rules.attempts.TaskRules",
+            RULES + "attempts.TaskRules",
             MemberSubstitution.relaxed()
                 .method(named("salvage"))
                 .replaceWith(older)
@@ -284,8 +275,8 @@ class PlantedBugsTest {
         Walk.CLUSTER,
         "it is SALVAGING",
         Map.of(
-            COORDINATOR + "state.rules.checkpoints.AbortRules", bug,
-            COORDINATOR + "state.rules.checkpoints.CompletionRules", bug));
+            RULES + "checkpoints.AbortRules", bug,
+            RULES + "checkpoints.CompletionRules", bug));
   }
 
   @Test
@@ -306,12 +297,7 @@ class PlantedBugsTest {
     planted.mustBeFound(
         Walk.CLUSTER,
         "after the SAVEPOINT checkpoint",
-        Map.of(
-            COORDINATOR + "protocol.Decision$Complete",
-            MemberSubstitution.relaxed()
-                .method(named("isProgress"))
-                .replaceWith(wrong("yes", Object.class))
-                .on(named("step"))));
+        Map.of(COORDINATOR + "protocol.Decision$Complete", alwaysTrue("isProgress", "step")));
   }
 
   @Test
@@ -320,7 +306,7 @@ class PlantedBugsTest {
         Walk.CLUSTER_WITH_SAVEPOINTS,
         "restores from it",
         Map.of(
-            COORDINATOR + "state.rules.restores.SavepointRules",
+            RULES + "restores.SavepointRules",
             MemberSubstitution.relaxed().method(named("user")).stub().on(named("inUse"))));
   }
 
@@ -460,11 +446,7 @@ class PlantedBugsTest {
     planted.mustBeFound(
         Walk.CLUSTER_WITH_DOUBLE_FAILURES,
         "since it fits; it is DEPLOYING",
-        Map.of(
-            COORDINATOR + "state.rules.attempts.TaskRules",
-            bug,
-            COORDINATOR + "state.rules.agents.AgentRules",
-            bug));
+        Map.of(RULES + "attempts.TaskRules", bug, RULES + "agents.AgentRules", bug));
   }
 
   @Test
@@ -491,14 +473,15 @@ class PlantedBugsTest {
         Walk.CLUSTER,
         "for dead, which leads in term",
         Map.of(
-            COORDINATOR + "replication.election.LeaderWatch",
-            MemberSubstitution.relaxed()
-                .method(named("isRefused"))
-                .replaceWith(wrong("yes", Object.class))
-                .on(named("probed"))));
+            COORDINATOR + "replication.election.LeaderWatch", alwaysTrue("isRefused", "probed")));
   }
 
   private static Method wrong(String name, Class<?>... parameters) throws NoSuchMethodException {
     return Wrong.class.getMethod(name, parameters);
+  }
+
+  private static AsmVisitorWrapper alwaysTrue(String call, String caller) throws Exception {
+    Method yes = wrong("yes", Object.class);
+    return MemberSubstitution.relaxed().method(named(call)).replaceWith(yes).on(named(caller));
   }
 }

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 class SchemaFileTest {
   private static final Path FILE = Path.of("..", "..", "docs", "coordinator.proto");
   private static final String COMMAND =
-      "mvn -pl raft-coordinator/cluster-state -am test -Dtest=SchemaFileTest -Dcairn.reference=write";
+      "mvn -pl raft-coordinator/cluster-state -am test -Dtest=SchemaFileTest"
+          + " -Dcairn.reference=write";
 
   @Test
   void theFileIsTheSchemaOfTheCodecs() throws IOException {

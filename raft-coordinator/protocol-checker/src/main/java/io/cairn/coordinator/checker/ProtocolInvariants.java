@@ -182,7 +182,7 @@ public final class ProtocolInvariants {
     for (CheckpointState open : after.unfinished()) {
       unless(
           open.kind() == CheckpointKind.SAVEPOINT || open.id().compareTo(point) > 0,
-          "invariant 4: checkpoint %s can still complete, and would replace the newer restore point",
+          "invariant 4: checkpoint %s can still complete, and would replace a newer restore point",
           open.id());
     }
     for (CheckpointState retained : after.retained()) {
