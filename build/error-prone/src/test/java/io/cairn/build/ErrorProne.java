@@ -25,6 +25,8 @@ final class ErrorProne {
           + " -Xep:InlineMeSuggester:OFF"
           + " -XepExcludedPaths:.*/target/generated-(test-)?sources/.*"
           + " -XepOpt:NullAway:AnnotatedPackages=io.cairn"
+          // Another module uses this builder, and its class file does not say that it is generated.
+          + " -XepOpt:NullAway:UnannotatedClasses=io.cairn.coordinator.state.model.ScalingEdit"
           + " -XepOpt:NullAway:TreatGeneratedAsUnannotated=true";
 
   /** Tests are not checked for nullness. */
