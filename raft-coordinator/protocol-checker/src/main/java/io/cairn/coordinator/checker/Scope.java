@@ -25,7 +25,7 @@ public record Scope(
           of("adoption", 2, 2, 1, Feature.ADOPTION),
           of("adoption of savepoints", 2, 1, 1, Feature.ADOPTION, Feature.SAVEPOINTS),
           of("files", 1, 3, 1, Feature.MISSING_FILES, Feature.CARELESS_TASKS),
-          of("files of savepoints", 1, 2, 1, Feature.CARELESS_TASKS, Feature.SAVEPOINTS));
+          of("files of savepoints", 1, 2, 2, Feature.CARELESS_TASKS, Feature.SAVEPOINTS));
 
   /** The scopes of the night. */
   public static final List<Scope> LARGE =

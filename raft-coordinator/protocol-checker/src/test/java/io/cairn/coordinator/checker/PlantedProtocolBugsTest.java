@@ -155,10 +155,10 @@ class PlantedProtocolBugsTest {
   }
 
   @Test
-  void aSavepointReusesAFileThatRetentionDeletes() throws Exception {
+  void aSavepointReusesAFileThatAnAbortDeletes() throws Exception {
     assertFound(
         "files of savepoints",
-        "invariant 4",
+        "invariant 7",
         edit("Acknowledge", "open.kind().isSavepoint() && !own", "false"));
   }
 
