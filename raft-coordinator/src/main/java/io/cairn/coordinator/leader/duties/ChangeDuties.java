@@ -3,13 +3,13 @@ package io.cairn.coordinator.leader.duties;
 import io.cairn.coordinator.leader.placement.Preparer;
 import io.cairn.coordinator.leader.plan.Action;
 import io.cairn.coordinator.leader.plan.ActionKey;
+import io.cairn.coordinator.leader.plan.Destinations;
 import io.cairn.coordinator.leader.plan.LeaderView;
 import io.cairn.coordinator.leader.plan.Move;
 import io.cairn.coordinator.leader.plan.Plan;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.event.VersionEvent;
-import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.JobChange;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.PendingDrain;
@@ -18,9 +18,6 @@ import io.cairn.coordinator.state.model.PendingUpgrade;
 import io.cairn.coordinator.state.model.Upgrade;
 import io.cairn.coordinator.state.rules.changes.UpgradeCut;
 import io.cairn.coordinator.state.rules.changes.UpgradeSteps;
-import io.cairn.coordinator.state.rules.slots.Slots;
-import io.cairn.coordinator.state.value.AgentId;
-import java.util.Map;
 
 /**
  * Plans the leader's part in the pending changes of a job. The leader requests the cut of a {@link
@@ -115,7 +112,7 @@ public final class ChangeDuties {
           && !UpgradeCut.awaitsSink(view.state(), job, pending.upgrade(), view.elapsedMillis());
     }
     // The request for a relocation cannot be undone, so the job must fit on the other agents.
-    return !(change instanceof PendingDrain) || hasRoomElsewhere(plan, job);
+    return !(change instanceof PendingDrain) || Destinations.hasRoomElsewhere(plan, job);
   }
 
   /**
@@ -130,20 +127,6 @@ public final class ChangeDuties {
         || !Move.needsPreparation(view.state(), job)
         || view.elapsedMillis() - upgrade.sinceElapsedMillis() >= Move.STALLED_MILLIS
         || move.targets().stream().allMatch(agent -> view.fetched(agent, job.id()) == upgrade.id());
-  }
-
-  /** Returns whether the job fits on the agents that are neither drained nor excluded. */
-  public static boolean hasRoomElsewhere(Plan.Builder plan, JobState job) {
-    LeaderView view = plan.view();
-    Map<AgentId, Integer> taken = view.takenExcept(job.id());
-    long free = 0;
-    for (AgentState agent : view.available(job)) {
-      if (!agent.bars(job.id())) {
-        free += Math.max(0, agent.slots() - taken.getOrDefault(agent.id(), 0));
-      }
-    }
-    return Math.min(free, plan.shares().availableTo(job))
-        >= Slots.needed(view.state(), job.spec().graph());
   }
 
   /** Returns when the RELOCATION checkpoint is due. An aborted one is retried after a pause. */

@@ -1,8 +1,8 @@
 package io.cairn.coordinator.leader.sickness;
 
-import io.cairn.coordinator.leader.duties.ChangeDuties;
 import io.cairn.coordinator.leader.plan.Action;
 import io.cairn.coordinator.leader.plan.ActionKey;
+import io.cairn.coordinator.leader.plan.Destinations;
 import io.cairn.coordinator.leader.plan.LeaderView;
 import io.cairn.coordinator.leader.plan.Plan;
 import io.cairn.coordinator.progress.TaskCounters;
@@ -115,7 +115,7 @@ public final class HealthDuties {
     for (AgentId id : used) {
       AgentState agent = toLeave.get(id);
       String reason = agent == null ? null : whyToLeave(plan.view(), job, agent, used);
-      if (reason != null && ChangeDuties.hasRoomElsewhere(plan, job)) {
+      if (reason != null && Destinations.hasRoomElsewhere(plan, job)) {
         offer(
             plan,
             ActionKey.of(ActionKey.Kind.EVICT, job.id()),
