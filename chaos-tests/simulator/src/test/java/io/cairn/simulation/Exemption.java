@@ -38,10 +38,7 @@ enum Exemption {
       "A name was begun anew after the backup, and had no checkpoint yet. After the restore, it"
           + " continues its earlier history."),
   FINISHED_AGAIN(
-      "A job finishes a second time after a restore. Its output was checked the first time."),
-  SKIPPED_JOB(
-      "A known fault, which ends the run: a 'job restore' on the restored log has skipped the id of"
-          + " a lost job, which is then not adopted. See docs/decisions/restored-logs.md.");
+      "A job finishes a second time after a restore. Its output was checked the first time.");
 
   private final String reason;
 

@@ -9,7 +9,6 @@ import io.cairn.coordinator.state.StateMachine;
 import io.cairn.coordinator.state.Step;
 import io.cairn.coordinator.state.event.Batch;
 import io.cairn.coordinator.state.event.Event;
-import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.graph.FailoverRegions;
 import io.cairn.coordinator.state.model.AttemptState;
 import io.cairn.coordinator.state.model.ClusterState;
@@ -51,8 +50,6 @@ final class Ledger {
   /** The log has been restored. Effects are checked against its last true state meanwhile. */
   private boolean rewound;
 
-  private boolean skipsLostJob;
-
   Ledger(World world, InMemoryBlobStore files, Faults faults) {
     this.world = world;
     this.faults = faults;
@@ -88,14 +85,6 @@ final class Ledger {
 
   boolean isRewound() {
     return rewound;
-  }
-
-  /**
-   * Returns whether an entry of the backup that had never committed has skipped the id of a job
-   * which the log has lost. Cairn does not recover that job; see docs/decisions/restored-logs.md.
-   */
-  boolean skipsLostJob() {
-    return skipsLostJob;
   }
 
   /** The state's hash there. */
@@ -153,7 +142,7 @@ final class Ledger {
       ClusterState next = step.next();
       elapsed = 0;
       if (world.exempt(Exemption.EVENT_OF_OLD_LOG, rewound)) {
-        recovers(event, current, next);
+        recovers(current, next);
         current = next;
         continue;
       }
@@ -173,12 +162,7 @@ final class Ledger {
   }
 
   /** The usual checks go on when the jobs do. */
-  private void recovers(Event event, ClusterState before, ClusterState after) {
-    if (event instanceof JobEvent.RestoreJob) {
-      for (long id = before.lastJob() + 1; id < after.lastJob(); id++) {
-        skipsLostJob |= state.job(new JobId(id)) != null;
-      }
-    }
+  private void recovers(ClusterState before, ClusterState after) {
     if (before.oldLog() != null && after.oldLog() == null) {
       rewound = false;
       slots.forEach(KeptSlotsCheck::released);

@@ -45,8 +45,7 @@ final class RestoredLog {
         .toList();
   }
 
-  /** Returns false if the run has met {@link Exemption#SKIPPED_JOB}, and cannot go on. */
-  boolean run(long restoreMicros, MemberMoves moves) {
+  void run(long restoreMicros, MemberMoves moves) {
     Ledger ledger = cluster.ledger();
     // Backups of other members may have no majority, so nobody changes them until the restore.
     moves.allow(false);
@@ -61,7 +60,7 @@ final class RestoredLog {
     moves.allow(true);
     if (world.exempt(Exemption.INCOMPLETE_BACKUP, backups.stream().anyMatch(RaftDisk::isRebuilding))
         || world.exempt(Exemption.BACKUP_THAT_LOOKS_CURRENT, !isOlderThanStore(then))) {
-      return true;
+      return;
     }
     count(then, ledger.state());
     for (int i = 0; i < members.size(); i++) {
@@ -76,7 +75,6 @@ final class RestoredLog {
     }
     world.after(world.delay(0, 10_000 * World.MILLI), cluster.eternal(), cluster.faults()::end);
     simulation.until(this::continueJobs);
-    return !world.exempt(Exemption.SKIPPED_JOB, ledger.skipsLostJob());
   }
 
   /** Returns whether the store has a checkpoint that was requested after the backup. */
@@ -109,7 +107,7 @@ final class RestoredLog {
 
   /** The operator follows the runbook, and gives the command as early as possible. */
   private String continueJobs() {
-    if (!cluster.ledger().isRewound() || cluster.ledger().skipsLostJob()) {
+    if (!cluster.ledger().isRewound()) {
       return "";
     }
     SimCoordinator leader = cluster.leader();

@@ -103,9 +103,7 @@ public final class Simulation {
     script.start();
     progress.watch();
     if (restoresLog) {
-      if (!new RestoredLog(this, cluster).run(faultsUntil, script.members())) {
-        return;
-      }
+      new RestoredLog(this, cluster).run(faultsUntil, script.members());
     } else if (cluster.setup().drill() == null) {
       advance(faultsUntil);
     } else {

@@ -22,6 +22,8 @@ import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.JobFiles;
 import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.replication.Await;
 import io.cairn.coordinator.replication.InMemoryReplicatedState;
 import io.cairn.coordinator.replication.SuspendableLeader;
@@ -33,6 +35,8 @@ import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.state.event.OldLogEvent;
+import io.cairn.coordinator.state.member.CounterFloors;
+import io.cairn.coordinator.state.model.ForeignCheckpoint;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
@@ -40,8 +44,8 @@ import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.state.model.RestoreWish;
 import io.cairn.coordinator.state.model.StopMode;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.state.value.TaskPhase;
+import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.IOException;
@@ -50,6 +54,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -78,7 +83,7 @@ class OldLogTest {
   @BeforeEach
   void runAJob() throws IOException {
     happens(new MemberEvent.Bootstrap("cluster-x"));
-    happens(new MemberEvent.FormatRaised(RuleLevel.OLD_LOGS));
+    happens(new MemberEvent.FormatRaised(FormatLevel.NEWEST));
     happens(Samples.register("a1", "n1", 40));
     new BlobOwnership(store).check("cluster-x");
     submit(1, SPEC);
@@ -343,6 +348,52 @@ class OldLogTest {
     assertEquals(1, job(1).lastCheckpoint().value());
     unreachable = false;
     awaitHeld();
+  }
+
+  /** The backup holds a restore that had never committed, and that commits after the restart. */
+  private void backUpWithUncommittedRestore(long highestJob) {
+    ForeignCheckpoint from =
+        new ForeignCheckpoint(
+            "file:/other",
+            "jobs/1",
+            "cluster-y",
+            JOB,
+            new CheckpointId(50),
+            new Attempt(1),
+            new CounterFloors(highestJob, 1),
+            Collections.nCopies(
+                SPEC.graph().taskCount(), Samples.handle(List.of(Samples.segment(50, 1, "a1")))));
+    events.add(new JobEvent.RestoreJob("restore", Samples.pipeline("other", 1), from));
+    backUp();
+    assertEquals(JobStatus.SUBMITTED, job(highestJob + 1).status());
+  }
+
+  @Test
+  void jobsWhoseIdsAnUncommittedRestoreHasSkippedAreAdopted() throws IOException {
+    backUpWithUncommittedRestore(10);
+    submit(2, Samples.pipeline("other", 1));
+    checkpoint(2, true);
+    submit(3, Samples.pipeline("third", 1));
+    checkpoint(3, true);
+    lead();
+    awaitHeld();
+
+    assertEquals(JobStatus.HELD, job(2).status());
+    assertEquals(job(2), log.state().jobNamed("other"));
+    assertEquals(1, job(3).newestCompleted().value());
+    assertNull(log.state().job(new JobId(11)));
+  }
+
+  @Test
+  void aJobWhoseIdAnUncommittedRestoreHasTakenIsAdopted() throws IOException {
+    backUpWithUncommittedRestore(1);
+    submit(2, Samples.pipeline("second", 1));
+    checkpoint(2, true);
+    lead();
+    awaitHeld();
+
+    assertEquals("second", job(2).spec().name());
+    assertEquals(1, job(2).newestCompleted().value());
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.SavepointName;
+import io.cairn.coordinator.state.rules.oldlog.AdoptionRules;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
@@ -117,11 +118,13 @@ public final class NewerCheckpoints {
     ClusterState now = state.get();
     JobState job = now.job(directory.job());
     if (job == null) {
-      return directory.job().value() > now.lastJob();
+      return AdoptionRules.isUnallocated(now, directory.job());
     }
     CheckpointState known = job.checkpoint(directory.id());
     if (known == null) {
-      return directory.id().compareTo(job.lastCheckpoint()) > 0;
+      // A job that has never run may have inherited ids, but has written no file.
+      return directory.id().compareTo(job.lastCheckpoint()) > 0
+          || (job.attempt() == null && !job.hasRequestedCheckpoints());
     }
     return published ? !known.wasCompleted() : known.acks() < known.taskCount();
   }
@@ -157,10 +160,15 @@ public final class NewerCheckpoints {
     return deleted;
   }
 
-  /** The lost entries may have completed a COMMITTING checkpoint. */
-  private boolean isInDoubt(JobId id) {
+  /**
+   * The lost entries may have completed a COMMITTING checkpoint. They may also have given the id of
+   * a submission that had never committed to another job.
+   */
+  private boolean isInDoubt(JobId id) throws IOException {
     JobState job = state.get().job(id);
-    return job != null && !job.unfinished().isEmpty();
+    return job != null
+        && (!job.unfinished().isEmpty()
+            || (!job.hasRequestedCheckpoints() && !toAdopt(id).isEmpty()));
   }
 
   private List<AdoptedCheckpoint> toAdopt(JobId job) throws IOException {
@@ -240,8 +248,8 @@ public final class NewerCheckpoints {
     }
     for (BlobInfo each : store.list("jobs")) {
       if (each.directory()
-          && each.name().matches("[0-9]{1,12}")
-          && Long.parseLong(each.name()) > now.lastJob()) {
+          && each.name().matches("[1-9][0-9]{0,11}")
+          && AdoptionRules.isUnallocated(now, new JobId(Long.parseLong(each.name())))) {
         jobs.add(new JobId(Long.parseLong(each.name())));
       }
     }

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  *     rescaled before it had a checkpoint of its own; otherwise empty
  * @param committedByOther the newest SAVEPOINT of this job from which another job has started after
  *     this one had ended, or NONE. That job's sinks commit the savepoint's output
+ * @param skippedJobs how many ids directly below this job's were skipped for the other cluster. It
+ *     is 0 once the job has a checkpoint of its own
  */
 @Editable
 public record JobSavepoints(
@@ -30,14 +32,15 @@ public record JobSavepoints(
     @Field(value = 22, sparse = true) JobScale scale,
     @Field(28) @Nullable ForeignCheckpoint foreign,
     @Field(value = 56, level = RuleLevel.KEPT_SLOTS) List<Integer> foreignParallelism,
-    @Field(value = 57, level = RuleLevel.NAME_HISTORY) CheckpointId committedByOther)
+    @Field(value = 57, level = RuleLevel.NAME_HISTORY) CheckpointId committedByOther,
+    @Field(value = 62, level = RuleLevel.SKIPPED_JOBS) long skippedJobs)
     implements JobSavepointsEdit.With {
   /** The value of a job that started without state and has no pending request. */
   public static final JobSavepoints NONE = new JobSavepoints(null, null);
 
   /** Creates the value of a job that was never rescaled. */
   public JobSavepoints(@Nullable Stop stop, @Nullable RestoreOrigin origin) {
-    this(stop, origin, JobScale.NONE, null, List.of(), CheckpointId.NONE);
+    this(stop, origin, JobScale.NONE, null, List.of(), CheckpointId.NONE, 0);
   }
 
   /** Copies the list. */
@@ -83,7 +86,9 @@ public record JobSavepoints(
   public JobSavepoints withoutForeignHandles() {
     return foreign == null
         ? this
-        : withForeign(foreign.withoutHandles()).withForeignParallelism(List.of());
+        : withForeign(foreign.withoutHandles())
+            .withForeignParallelism(List.of())
+            .withSkippedJobs(0);
   }
 
   /** Adds the fields that are set to a hash. */
@@ -104,6 +109,9 @@ public record JobSavepoints(
     if (foreign != null) {
       foreign.addTo(hash);
       foreignParallelism.forEach(hash::add);
+    }
+    if (skippedJobs > 0) {
+      hash.add("skipped").add(skippedJobs);
     }
   }
 }

@@ -339,4 +339,9 @@ public record JobState(
         || savepoints.stop() != null
         || (newest != null && newest.kind().endsJob());
   }
+
+  /** Returns whether the job has, or has ever had, a checkpoint of its own in any state. */
+  public boolean hasRequestedCheckpoints() {
+    return counters.completed() + counters.aborted() > 0 || checkpoints.live().size() > 0;
+  }
 }

@@ -74,5 +74,11 @@ public final class RuleLevel {
   /** A job that waits for slots to run again comes before the jobs that never ran. */
   public static final int LASTING_CLAIMS = 14;
 
+  /** A restored job records the job ids that it has skipped, so that an old log hides no job. */
+  public static final int SKIPPED_JOBS = 15;
+
+  /** A Flink job that starts from older state skips the checkpoint ids that its name has used. */
+  public static final int UNUSED_CHECKPOINT_IDS = 15;
+
   private RuleLevel() {}
 }

@@ -65,9 +65,10 @@ public final class ForeignRules {
     ClusterState raised = room.withFloors(from.floors());
     JobId id = new JobId(raised.lastJob() + 1);
     JobState submitted = ListOwners.inheriting(state, JobState.submitted(id, event.spec()));
+    long skipped = state.hasLevel(RuleLevel.SKIPPED_JOBS) ? raised.lastJob() - room.lastJob() : 0;
     JobState begun =
         ProtocolSteps.skipIds(submitted, from.checkpoint())
-            .withSavepoints(JobSavepoints.NONE.withForeign(from))
+            .withSavepoints(JobSavepoints.NONE.withForeign(from).withSkippedJobs(skipped))
             .withCounters(submitted.counters().withLastAttempt(from.attempt()));
 
     return Verdict.accepted(raised.withLastJob(id.value()).with(begun), id.value());

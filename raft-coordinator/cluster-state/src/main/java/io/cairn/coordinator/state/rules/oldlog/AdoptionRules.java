@@ -64,9 +64,10 @@ public final class AdoptionRules {
         return Verdict.ignored(state, event.job() + " has committed no output");
       }
       known = JobState.submitted(event.job(), newest.spec());
+      next = wasSkipped(state, event.job()) ? withoutJobsAbove(state, event.job()) : state;
       // To exceed the limit of jobs does less harm than to lose a job.
       next =
-          Objects.requireNonNullElse(Forgetting.makeRoom(state, newest.spec().name(), null), state);
+          Objects.requireNonNullElse(Forgetting.makeRoom(next, newest.spec().name(), null), next);
     }
     JobState job = withCheckpoints(state, asAt(known, newest), event.checkpoints());
     next = next.withLastJob(Math.max(event.job().value(), next.lastJob()));
@@ -75,6 +76,41 @@ public final class AdoptionRules {
       next = JobRules.end(next, job, JobStatus.CANCELLED, known.reason());
     }
     return Verdict.accepted(endReplaced(next, job.spec().name()));
+  }
+
+  /**
+   * Returns whether this log has never allocated a job id, so that the job cannot be a forgotten
+   * one. A backup may hold a restore that had never committed, and that skips the ids of lost jobs.
+   */
+  public static boolean isUnallocated(ClusterState state, JobId id) {
+    return id.value() > state.lastJob() || wasSkipped(state, id);
+  }
+
+  private static boolean wasSkipped(ClusterState state, JobId id) {
+    for (JobState job : state.jobs().values()) {
+      long distance = job.id().value() - id.value();
+      if (distance > 0 && distance <= job.savepoints().skippedJobs()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Takes back the restore that has skipped the id of a lost job, and all later submissions. None
+   * of them had committed when the log was copied, so their jobs have never run.
+   */
+  private static ClusterState withoutJobsAbove(ClusterState state, JobId lost) {
+    ClusterState next = state.withLastJob(lost.value());
+    for (JobState job : state.jobs().values()) {
+      if (job.id().compareTo(lost) > 0) {
+        if (job.hasRequestedCheckpoints()) {
+          return state;
+        }
+        next = next.withJobs(next.jobs().minus(job.id()));
+      }
+    }
+    return next;
   }
 
   private static boolean isWhole(AdoptedCheckpoint stored) {
