@@ -3,6 +3,7 @@ package io.cairn.flink.savepoint;
 import static io.cairn.flink.savepoint.RetainedCheckpointTest.HEAP_MEBIBYTES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.flink.ClassPaths;
 import io.cairn.flink.FlinkCluster;
@@ -88,6 +89,41 @@ final class ImportOnClusterIT {
     var unused = measure("no-state", Ballast.trip(directory.resolve("small"), 2 * SAMPLE));
     assertEquals(expected(SAMPLE), measure("checkpoint", trip, "-s", written.get(0)));
     assertEquals(expected(SAMPLE), measure("canonical", trip, "-s", written.get(1)));
+  }
+
+  @Test
+  void aJobFileStartsFromACheckpointOnlyTheFirstTime() throws Exception {
+    Trip trip = Ballast.trip(directory.resolve("trip"), SAMPLE);
+    String checkpoint =
+        OtherProcess.onFlink(
+            directory,
+            HEAP_MEBIBYTES,
+            flink -> flink.start(onFlink(trip, SAMPLE)).readTo(SAMPLE).checkpoint());
+    Path output = Files.createDirectories(trip.path("applied"));
+    String text =
+        """
+        name: applied
+        jar: "%s"
+        class: %s
+        flink:
+          home: "%s"
+          savepoint: "%s"
+          arguments: ["%s", "%d", applied]
+          settings: {parallelism.default: 3, execution.checkpointing.interval: 1s}
+        """
+            .formatted(jar, Ballast.class.getName(), home, checkpoint, trip.directory(), SAMPLE);
+    String file = Files.writeString(directory.resolve("job.yaml"), text).toString();
+    trip.gate().allow(SAMPLE + SAMPLE / 2);
+    cluster.cairn("job", "apply", "-f", file);
+    JobHandle first = cluster.job("applied");
+    first.await("it commits half", () -> Lines.committed(output).size() >= SAMPLE / 2);
+    first.stopWithSavepoint("half");
+
+    Directories.delete(trip.path("checkpoints"));
+    trip.gate().allow(2 * SAMPLE);
+    cluster.cairn("job", "apply", "-f", file);
+    cluster.job("applied").awaitFinished();
+    assertEquals(expected(SAMPLE), Lines.committed(output));
   }
 
   /** Runs a job until it has committed a sample of lines, and returns them. It prints the times. */
