@@ -296,11 +296,16 @@ public final class FlinkCluster implements Closeable {
     return patient(JobHandle.submit(this::admin, submission));
   }
 
+  /** Plans a program in this process, without a cluster. */
+  public static Plan plan(FlinkProgram program, Map<String, String> arguments) {
+    return program.plan(JobArguments.of(arguments));
+  }
+
   /** Plans a program in this process, and returns a submission that may be sent many times. */
   public JobSubmission submission(
       String name, FlinkProgram program, Map<String, String> arguments, Restore from)
       throws IOException {
-    Plan plan = program.plan(JobArguments.of(arguments));
+    Plan plan = plan(program, arguments);
     Path files = Files.createTempDirectory(processes.directory(), name);
     Path planFile = files.resolve("plan").resolve(PlanFile.RESOURCE);
     Files.createDirectories(planFile.getParent());

@@ -62,6 +62,7 @@ class TableFormatsOnClusterIT {
       underLoad("a drain", this::drainAnAgent);
       underLoad("a salvaged checkpoint", this::salvage);
       underLoad("a rescale", this::rescale);
+      startFromAnOlderSavepoint();
     }
   }
 
@@ -112,6 +113,29 @@ class TableFormatsOnClusterIT {
     job.stopWithSavepoint("stop");
     apply(1);
     assertEquals(stopped, job.info().origin().jobId());
+  }
+
+  private void startFromAnOlderSavepoint() throws Exception {
+    long position = lake.fed();
+    String savepoint = "job-" + job.id() + "/older";
+    cluster.cairn("savepoint", "create", NAME, "older");
+    feedAndAwaitExact("a savepoint");
+    long committed = job.lastCompleted();
+    job.cancel();
+    job.awaitState("CANCELLED");
+    lake.returnTo(position);
+    cluster.cairn(
+        "flink",
+        "sql",
+        script(1).toString(),
+        "--name=" + NAME,
+        "--flink-home=" + directory.resolve("flink"),
+        "--library=" + directory.resolve("libraries"),
+        "-Dexecution.state-recovery.path=" + savepoint);
+    job = cluster.job(NAME);
+    job.awaitNextCheckpoint();
+    assertTrue(job.lastCompleted() > committed, "the tables have already seen this checkpoint id");
+    feedAndAwaitExact("a start from an older savepoint");
   }
 
   private void drainAnAgent() throws Exception {

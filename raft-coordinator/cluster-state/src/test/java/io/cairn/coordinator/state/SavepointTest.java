@@ -20,6 +20,7 @@ import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.graph.JobGraph;
+import io.cairn.coordinator.state.graph.OperatorNode;
 import io.cairn.coordinator.state.model.ClusterLimits;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.JobState;
@@ -29,6 +30,7 @@ import io.cairn.coordinator.state.model.RestoreOrigin;
 import io.cairn.coordinator.state.model.RestoreWish;
 import io.cairn.coordinator.state.model.StopMode;
 import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.state.value.TaskPhase;
 import java.util.List;
 import java.util.Objects;
@@ -90,6 +92,32 @@ class SavepointTest {
     assertEquals(new CheckpointId(3), scenario.job().newestCompleted());
     assertEquals(CheckpointStatus.REQUESTING, scenario.checkpoint(4).status(), "it aborts 4 not");
     assertEquals(new CheckpointId(3), scenario.checkpoint(4).base());
+  }
+
+  private static long lastIdAfterAStartFromAnOlderSavepoint(int level, boolean assignsState) {
+    OperatorNode only =
+        OperatorNode.of("read", OperatorNode.Kind.SOURCE, 1).withAssignsState(assignsState);
+    JobSpec spec = Samples.spec("job", new JobGraph(List.of(only), List.of(), 8), Samples.POLICY);
+    return Scenario.running(level, spec)
+        .then(savepoint(1, "older", "s1"))
+        .allAcked(1, 1)
+        .then(durable(1, 1))
+        .completed(1, 2)
+        .completed(1, 3)
+        .then(new JobEvent.StopJob("x", ONE, StopMode.CANCEL))
+        .then(submitFrom("older", spec))
+        .state()
+        .existing(TWO)
+        .lastCheckpoint()
+        .value();
+  }
+
+  @Test
+  void aFlinkJobFromAnOlderSavepointSkipsTheIdsThatWereUsedSince() {
+    int level = RuleLevel.UNUSED_CHECKPOINT_IDS;
+    assertEquals(3, lastIdAfterAStartFromAnOlderSavepoint(level, true));
+    assertEquals(1, lastIdAfterAStartFromAnOlderSavepoint(level, false));
+    assertEquals(1, lastIdAfterAStartFromAnOlderSavepoint(level - 1, true));
   }
 
   @Test

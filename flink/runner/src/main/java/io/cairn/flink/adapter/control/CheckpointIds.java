@@ -1,27 +1,44 @@
 package io.cairn.flink.adapter.control;
 
+import io.cairn.api.RestoredLogGap;
+
 /**
- * Numbers the checkpoints for Flink's operators. Committers compare these ids with those in their
- * state, so the ids must keep growing after any savepoint. Cairn's ids begin at 1 when a job starts
- * from a savepoint of Flink, so an offset is added to them.
+ * Numbers the checkpoints for Flink's operators, by adding an offset to Cairn's ids. Each attempt
+ * chooses the offset when its first checkpoint begins.
+ *
+ * <ul>
+ *   <li>Committers compare the ids with those in their state, so the ids continue above the
+ *       restored one. Cairn's own begin at 1 when a job starts from a savepoint of Flink.
+ *   <li>The sinks for tables skip a commit whose id the table has seen. After a return to older
+ *       state, the operators therefore see the gap of the ids that were used since.
+ *   <li>Flink's Kafka sink registers a transactional id for each id in a gap, inside its snapshot.
+ *       So no operator sees the gap of a restored log, in which nothing was committed. A job with
+ *       that sink and without tables sees no large gap at all, as on Flink.
+ * </ul>
  */
 final class CheckpointIds {
+  /** The Kafka sink passes so many ids in a few seconds. */
+  static final long SMALL_GAP = 1_000;
+
   private final long restoredId;
+  private final boolean avoidsGaps;
   private long offset;
 
   /** Cairn's id of the first checkpoint that this attempt has begun. */
   private long first = Long.MAX_VALUE;
 
-  CheckpointIds(long restoredId, long offset) {
+  CheckpointIds(long restoredId, long offset, boolean avoidsGaps) {
     this.restoredId = restoredId;
     this.offset = offset;
+    this.avoidsGaps = avoidsGaps;
   }
 
   /** Notes that a checkpoint begins. */
   void begin(long cairnId) {
     if (first == Long.MAX_VALUE) {
       first = cairnId;
-      offset = Math.max(offset, restoredId + 1 - cairnId);
+      long gap = Math.max(0, cairnId + offset - restoredId - 1) % RestoredLogGap.CHECKPOINT_IDS;
+      offset = restoredId + 1 + (avoidsGaps && gap > SMALL_GAP ? 0 : gap) - cairnId;
     }
   }
 

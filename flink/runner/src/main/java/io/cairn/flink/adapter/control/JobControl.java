@@ -133,7 +133,9 @@ final class JobControl {
         new JobCheckpoints(
             new JobCheckpoints.Parts(plan, context, coordinators, outbox, subtasks, secrets),
             new CheckpointIds(
-                Math.max(0, restoredId), restored.map(ControlState::checkpointOffset).orElse(0L)),
+                Math.max(0, restoredId),
+                restored.map(ControlState::checkpointOffset).orElse(0L),
+                plan.avoidsGaps()),
             hasState || plan.takesAllCheckpoints());
     var services =
         new HostedCoordinator.Services(

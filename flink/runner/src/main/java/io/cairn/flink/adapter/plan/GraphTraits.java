@@ -44,6 +44,9 @@ final class GraphTraits {
                 }
               });
     }
+    if (Sinks.avoidGaps(graph.getStreamNodes())) {
+      settings.setString(Plan.AVOIDS_GAPS, "true");
+    }
     // The control task cannot take back the splits of an InputFormat, or resend collected rows.
     // A region that restarts by itself could move away from the chains that are co-located with it.
     if (!ExactRestore.collects(graph)

@@ -69,6 +69,9 @@ public record Plan(
   /** Precedes the id of each operator that keeps files open beyond a checkpoint. */
   static final String CONTINUES_FILES = "cairn-runner.continues-files.";
 
+  /** The key in the job's settings that says that a gap in the checkpoint ids does only harm. */
+  static final String AVOIDS_GAPS = "cairn-runner.avoids-gaps";
+
   /** The key in the job's settings with a larger number of key groups than the vertices need. */
   static final String KEY_GROUPS = "cairn-runner.key-groups";
 
@@ -159,6 +162,14 @@ public record Plan(
   /** Returns why a job that has not enabled checkpoints does not get Cairn's default ones. */
   public Optional<String> reasonAgainstCheckpoints() {
     return Optional.ofNullable(jobConfiguration.toMap().get(NO_CHECKPOINTS));
+  }
+
+  /**
+   * Returns whether the job has a sink that works for each skipped checkpoint id, and no sink that
+   * needs new ids.
+   */
+  public boolean avoidsGaps() {
+    return jobConfiguration.containsKey(AVOIDS_GAPS);
   }
 
   /** Returns whether checkpoints may be unaligned. */

@@ -2,6 +2,8 @@ package io.cairn.flink.adapter.plan;
 
 import java.io.IOException;
 import java.io.Serializable;
+import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.flink.api.connector.sink2.SupportsCommitter;
@@ -33,7 +35,39 @@ final class Sinks {
       Pattern.compile(
           "org\\.apache\\.flink\\..*\\.(FileSink|StreamingFileSink|AbstractStreamingWriter)");
 
+  private static final Pattern KAFKA =
+      Pattern.compile("org\\.apache\\.flink\\..*\\.((Dynamic)?Kafka|ReducingUpsert)Sink");
+
+  /** Matches the classes of the table formats, which store checkpoint ids in their tables. */
+  private static final Pattern TABLES =
+      Pattern.compile("(org\\.apache\\.(iceberg|paimon|hudi)|io\\.delta)\\..*");
+
   private Sinks() {}
+
+  /**
+   * Returns whether a job commits to Kafka, and has no operator that might compare checkpoint ids
+   * with those in another system. The table formats do so, and an unknown committer may.
+   */
+  static boolean avoidGaps(Collection<StreamNode> nodes) {
+    List<Object> parts = nodes.stream().map(Sinks::mainPart).toList();
+    return parts.stream().anyMatch(part -> isA(KAFKA, part) && !writesAtOnce((Serializable) part))
+        && parts.stream()
+            .noneMatch(
+                part ->
+                    isA(TABLES, part)
+                        || (part instanceof SupportsCommitter
+                            && !isA(KAFKA, part)
+                            && !isA(FILES, part)));
+  }
+
+  /** Returns the sink or the operator of a node, or else its factory. */
+  private static Object mainPart(StreamNode node) {
+    StreamOperatorFactory<?> factory = node.getOperatorFactory();
+    if (factory instanceof SinkWriterOperatorFactory<?, ?> writer) {
+      return writer.getSink();
+    }
+    return factory instanceof SimpleOperatorFactory<?> simple ? simple.getOperator() : factory;
+  }
 
   /** Returns whether an operator writes files that its next attempt may continue. */
   static boolean continuesFiles(StreamNode node) {

@@ -24,6 +24,8 @@ import io.cairn.coordinator.state.rules.restores.NameHistory;
 import io.cairn.coordinator.state.rules.restores.RestoreRules;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.RuleLevel;
+import java.util.Comparator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for submitting a job. */
@@ -149,11 +151,27 @@ public final class SubmitRules {
    */
   private static JobState begun(ClusterState state, JobState submitted, RestoreOrigin origin) {
     CheckpointState savepoint = state.existing(origin.job()).existing(origin.savepoint());
-    return ProtocolSteps.skipIds(submitted, savepoint.id())
+    return ProtocolSteps.skipIds(submitted, lastUsedId(state, submitted.spec(), origin))
         .withSavepoints(
             new JobSavepoints(
                 null, origin.unproven(state.members().format() >= SinceLevel.DROPPED_STATES)))
         .withCounters(submitted.counters().withLastAttempt(savepoint.attempt()));
+  }
+
+  /**
+   * Returns the checkpoint id above which a new job continues. Flink's sinks for tables skip a
+   * commit whose id the table has already seen, so a Flink job also skips the ids that were used
+   * after its origin.
+   */
+  private static CheckpointId lastUsedId(ClusterState state, JobSpec spec, RestoreOrigin origin) {
+    if (!state.hasLevel(RuleLevel.UNUSED_CHECKPOINT_IDS) || !spec.graph().assignsState()) {
+      return origin.savepoint();
+    }
+    return Stream.concat(
+            Stream.of(state.existing(origin.job())), NameHistory.jobs(state, spec.name()).stream())
+        .map(JobState::lastCheckpoint)
+        .max(Comparator.naturalOrder())
+        .orElseThrow();
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.state.rules.oldlog;
 
+import io.cairn.api.RestoredLogGap;
 import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.AbortReason;
 import io.cairn.coordinator.protocol.CheckpointState;
@@ -48,9 +49,6 @@ public final class OldLogRules {
 
   /** A job that fails every ten seconds uses so many attempts in eleven days. */
   public static final long ATTEMPT_GAP = 100_000;
-
-  /** A job whose checkpoints abort once a second uses so many ids in eleven days. */
-  private static final long CHECKPOINT_GAP = 1_000_000;
 
   /** As many jobs as a cluster can hold may have been submitted since the last checkpoint. */
   private static final long JOB_GAP = 1_000;
@@ -143,7 +141,8 @@ public final class OldLogRules {
     for (JobId id : state.jobs().entries().keySet()) {
       next = ProtocolSteps.abortAll(next, next.existing(id), Decision.Which.ALL, CAUSE);
       JobState job = next.existing(id);
-      CheckpointId last = new CheckpointId(job.lastCheckpoint().value() + CHECKPOINT_GAP);
+      CheckpointId last =
+          new CheckpointId(job.lastCheckpoint().value() + RestoredLogGap.CHECKPOINT_IDS);
       next = next.with(ProtocolSteps.skipIds(job, last));
       for (CheckpointState stored : job.completed()) {
         next = next.withFloors(RequestContext.of(stored).floors());
