@@ -12,7 +12,7 @@
   </parent>
   <artifactId>cairn-benchmarks-flink-sql</artifactId>
   <name>Cairn: benchmarks of Flink SQL</name>
-  <description>Runs the queries of bin/bench nexmark --sql, on Apache Flink and on Cairn.</description>
+  <description>Runs the jobs of bin/bench nexmark --sql and bin/bench commit, on Apache Flink and on Cairn.</description>
 
   <properties>
     <!-- The Kafka connector is built for this version, and uses its client by reflection. -->
@@ -82,6 +82,16 @@
     <dependency>
       <groupId>org.apache.flink</groupId>
       <artifactId>flink-statebackend-forst</artifactId>
+      <version>${flink.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.flink</groupId>
+      <artifactId>flink-statebackend-changelog</artifactId>
+      <version>${flink.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.flink</groupId>
+      <artifactId>flink-dstl-dfs</artifactId>
       <version>${flink.version}</version>
     </dependency>
     <dependency>

@@ -1,6 +1,7 @@
 package io.cairn.benchmarks;
 
 import io.cairn.benchmarks.ageing.AgeingCommand;
+import io.cairn.benchmarks.commit.CommitCommand;
 import io.cairn.benchmarks.coordinator.CoordinatorBench;
 import io.cairn.benchmarks.formats.FormatsCommand;
 import io.cairn.benchmarks.kafka.KafkaCommand;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Command;
     synopsisSubcommandLabel = "SUITE",
     subcommands = {
       CoordinatorBench.class,
+      CommitCommand.class,
       StorageCommand.class,
       RuntimeCommand.class,
       NexmarkCommand.class,

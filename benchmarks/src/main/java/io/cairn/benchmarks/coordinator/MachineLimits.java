@@ -18,6 +18,7 @@ import java.util.concurrent.TimeoutException;
 final class MachineLimits {
   private static final int ENTRY_BYTES = 8 << 10;
   private static final int FSYNCS = 2_000;
+  private static final int ENTRIES_IN_FLIGHT = 32;
 
   private MachineLimits() {}
 
@@ -26,7 +27,7 @@ final class MachineLimits {
     Numbers micros = fsyncs(Files.createDirectories(plan.directory()).resolve("fsync"));
     report.limit("fsync8KiBP50Us", micros.percentile(50));
     report.detail("fsync8KiBUs", micros.summary());
-    RawRaft.Result raw = RawRaft.measure(plan);
+    RawRaft.Result raw = RawRaft.measure(plan, ENTRIES_IN_FLIGHT);
     report.limit("rawRaftItemsPerSecond", raw.itemsPerSecond());
     report.limit("rawRaftEntryP50Ms", raw.entryP50Millis());
     report.limit("rawRaftCpuMicrosPerItem", raw.cpuMicrosPerItem());

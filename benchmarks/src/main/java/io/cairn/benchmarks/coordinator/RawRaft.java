@@ -17,7 +17,7 @@ import java.util.concurrent.TimeoutException;
  * whose leader appends log entries for a fixed time. Each entry stands for a batch of 128
  * <em>items</em>, because a coordinator also puts many acks into one entry.
  */
-final class RawRaft {
+public final class RawRaft {
   private static final Duration BOUND = Duration.ofSeconds(60);
 
   /**
@@ -31,7 +31,18 @@ final class RawRaft {
 
   private RawRaft() {}
 
-  static Result measure(BenchPlan plan) throws IOException, InterruptedException, TimeoutException {
+  /** Returns the median time until an entry is applied, if no other entry is in flight. */
+  public static double loneCommitMillis(Path directory)
+      throws IOException, InterruptedException, TimeoutException {
+    Duration warmup = Duration.ofSeconds(20);
+    Duration measure = Duration.ofSeconds(5);
+    BenchPlan plan =
+        new BenchPlan(directory, List.of(), List.of(), warmup, measure, 0, Duration.ZERO);
+    return measure(plan, 1).entryP50Millis();
+  }
+
+  static Result measure(BenchPlan plan, int entriesInFlight)
+      throws IOException, InterruptedException, TimeoutException {
     Path directory = Files.createDirectories(plan.directory().resolve("raw"));
     Path answer = directory.resolve("result");
     StringBuilder peers = new StringBuilder();
@@ -51,7 +62,8 @@ final class RawRaft {
                     directory.resolve("r" + i).toString(),
                     Long.toString(plan.warmup().toMillis()),
                     Long.toString(plan.measure().toMillis()),
-                    answer.toString())
+                    answer.toString(),
+                    Integer.toString(entriesInFlight))
                 .start("r" + i, directory.resolve("r" + i + ".log")));
       }
       long end = System.nanoTime() + BOUND.plus(plan.warmup()).plus(plan.measure()).toNanos();

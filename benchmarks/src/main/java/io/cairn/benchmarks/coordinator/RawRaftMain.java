@@ -24,14 +24,13 @@ import java.util.concurrent.Semaphore;
 
 /**
  * The main class of one replica in the benchmark of plain jraft. The library is unmodified, and
- * fsync is enabled. The replica that becomes leader appends log entries of 8 KiB, and keeps 32 of
+ * fsync is enabled. The replica that becomes leader appends log entries of 8 KiB, and keeps some of
  * them in flight. The leader writes its throughput and latency to a file. The throughput is given
  * in items per second, where each entry counts as a batch of 128 items.
  */
 public final class RawRaftMain {
   private static final int ENTRY_BYTES = 8 << 10;
   private static final int ITEMS = 128;
-  private static final int IN_FLIGHT = 32;
 
   private RawRaftMain() {}
 
@@ -39,7 +38,8 @@ public final class RawRaftMain {
    * Runs the replica until the process is killed.
    *
    * @param args the replica's index, the list of peers, the data directory, the warm-up in
-   *     milliseconds, the duration of the measurement in milliseconds, and the result file
+   *     milliseconds, the duration of the measurement in milliseconds, the result file, and the
+   *     number of entries in flight
    */
   public static void main(String[] args) throws Exception {
     ParentWatch.startIfEnabled();
@@ -64,7 +64,7 @@ public final class RawRaftMain {
     while (!node.isLeader(false)) {
       Thread.sleep(20);
     }
-    load(node, warmup, measure, Path.of(args[5]));
+    load(node, warmup, measure, Path.of(args[5]), Integer.parseInt(args[6]));
     Thread.currentThread().join();
   }
 
@@ -73,9 +73,10 @@ public final class RawRaftMain {
     return result.resolveSibling(result.getFileName() + ".begun");
   }
 
-  private static void load(Node node, long warmupMillis, long measureMillis, Path result)
+  private static void load(
+      Node node, long warmupMillis, long measureMillis, Path result, int inFlight)
       throws IOException, InterruptedException {
-    Semaphore free = new Semaphore(IN_FLIGHT);
+    Semaphore free = new Semaphore(inFlight);
     List<Double> millis = Collections.synchronizedList(new ArrayList<>());
     long begin = System.nanoTime() + warmupMillis * 1_000_000;
     long end = begin + measureMillis * 1_000_000;
@@ -98,7 +99,7 @@ public final class RawRaftMain {
           };
       node.apply(new Task(ByteBuffer.wrap(entry), done));
     }
-    free.acquire(IN_FLIGHT);
+    free.acquire(inFlight);
     double perSecond = (double) millis.size() * ITEMS * 1e3 / measureMillis;
     Path partial = result.resolveSibling("partial");
     Files.writeString(partial, perSecond + " " + new Numbers(millis).percentile(50) + "\n");

@@ -56,6 +56,17 @@ public final class Contender {
 
   /** Returns the command that runs a JobManager or a TaskManager for Flink SQL. */
   public static List<String> sqlNode(List<String> jvm, Path work) throws IOException {
+    return withFlinkSql(jvm, "io.cairn.benchmarks.sql.SqlNode", "", work);
+  }
+
+  /** Returns the command that runs a class of the module {@code flink-sql}, with a client of S3. */
+  public static List<String> withFlinkSql(List<String> jvm, String main, Path work)
+      throws IOException {
+    return withFlinkSql(jvm, main, ":" + built("").resolve("lib") + "/*", work);
+  }
+
+  private static List<String> withFlinkSql(List<String> jvm, String main, String more, Path work)
+      throws IOException {
     // Flink's and Cairn's builds of RocksDB have the same class names.
     Path module = built("flink-sql");
     String path;
@@ -64,12 +75,12 @@ public final class Contender {
           jars.filter(jar -> !String.valueOf(jar.getFileName()).startsWith("rocksdbjni"))
               .map(Path::toString)
               .sorted()
-              .collect(Collectors.joining(":", module.resolve("classes") + ":", ""));
+              .collect(Collectors.joining(":", module.resolve("classes") + ":", more));
     }
     List<String> options = new ArrayList<>(OPEN);
     options.addAll(jvm);
     options.add("-Dcairn.log.others=ERROR");
-    return of(options, path, "io.cairn.benchmarks.sql.SqlNode", work);
+    return of(options, path, main, work);
   }
 
   private static Path built(String module) {

@@ -26,13 +26,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Three coordinators and some agents, which run one job that the commands of a user submit. */
-final class CairnCluster implements SqlEngine {
+public final class CairnCluster implements SqlEngine {
   static final String JOB = "measured";
 
   /** Matches the jars of the module {@code flink-sql} that a Flink job needs on Cairn. */
   private static final Pattern FOR_JOBS =
       Pattern.compile(
-          "(flink-(?!statebackend|rpc-akka|shaded-zoo)|kafka-clients|zstd-jni|jackson-"
+          "(flink-(?!statebackend|dstl|rpc-akka|shaded-zoo)|kafka-clients|zstd-jni|jackson-"
               + "|scala-(?!compiler)|kryo"
               + "|minlog|reflectasm|objenesis|javassist|snappy|lz4|icu4j"
               + "|snakeyaml-engine|commons-|cairn-flink-nexmark|cairn-examples).*");
@@ -70,14 +70,57 @@ final class CairnCluster implements SqlEngine {
   /** Starts the processes of a checkout, or of an unpacked release archive. */
   static CairnCluster start(Path home, int agents, int slots, Memory memory)
       throws IOException, InterruptedException {
-    Path launcher = home.resolve("bin/cairn");
+    return start(home, plan(agents, slots, memory), memory, Map.of(), LocalCluster::start);
+  }
+
+  /**
+   * Starts a cluster with one agent on an existing store.
+   *
+   * @param hadoop the properties of Hadoop's client
+   * @param environment further variables for all processes
+   */
+  public static CairnCluster startOn(
+      String store,
+      Map<String, String> hadoop,
+      Map<String, String> environment,
+      int heapMebibytes,
+      int stateMebibytes)
+      throws IOException, InterruptedException {
+    Memory memory = new Memory(heapMebibytes, stateMebibytes);
+    return start(
+        Path.of(System.getProperty("cairn.home")),
+        plan(1, 2, memory),
+        memory,
+        environment,
+        processes -> {
+          processes.useHadoopSettings(hadoop);
+          processes.startOn(store);
+        });
+  }
+
+  /** Returns the options of an agent's JVM, so that a peer can get the same. */
+  public static List<String> jvm(int heapMebibytes) {
+    return new Memory(heapMebibytes, 0).jvm();
+  }
+
+  private static ClusterPlan plan(int agents, int slots, Memory memory) {
     List<String> ids = IntStream.rangeClosed(1, agents).mapToObj(number -> "a" + number).toList();
-    ClusterPlan plan =
-        ClusterPlan.small("cairn-bench", ClusterPlan.Store.FILE, false)
-            .withAgents(ids, slots, memory.jvm());
-    LocalCluster processes = LocalCluster.create(plan, new Zones(memory, launcher), step -> {});
+    return ClusterPlan.small("cairn-bench", ClusterPlan.Store.FILE, false)
+        .withAgents(ids, slots, memory.jvm());
+  }
+
+  private interface Start {
+    void of(LocalCluster processes) throws IOException, InterruptedException;
+  }
+
+  private static CairnCluster start(
+      Path home, ClusterPlan plan, Memory memory, Map<String, String> environment, Start start)
+      throws IOException, InterruptedException {
+    Path launcher = home.resolve("bin/cairn");
+    LocalCluster processes =
+        LocalCluster.create(plan, new Zones(memory, launcher, environment), step -> {});
     try {
-      processes.start();
+      start.of(processes);
       return new CairnCluster(processes, launcher);
     } catch (IOException | InterruptedException | RuntimeException e) {
       processes.close();
@@ -89,10 +132,17 @@ final class CairnCluster implements SqlEngine {
   private static final class Zones extends Loopback {
     private final Memory memory;
     private final Path launcher;
+    private final Map<String, String> environment;
 
-    Zones(Memory memory, Path launcher) {
+    Zones(Memory memory, Path launcher, Map<String, String> environment) {
       this.launcher = launcher;
       this.memory = memory;
+      this.environment = environment;
+    }
+
+    @Override
+    public Map<String, String> environment(String id) {
+      return environment;
     }
 
     @Override
@@ -125,6 +175,15 @@ final class CairnCluster implements SqlEngine {
   public void submit(String script) throws IOException, InterruptedException {
     Path sql = Files.writeString(processes.directory().resolve("job.sql"), script);
     cairn("flink", "sql", sql.toString(), "--name=" + JOB, "-p=2", "--flink-home=" + flinkHome);
+  }
+
+  /** Submits a program of the module {@code flink-sql}. */
+  public void run(String main, List<String> arguments) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of("flink", "run", "-d", "--name=" + JOB));
+    command.addAll(List.of("--flink-home=" + flinkHome, "-c", main));
+    command.add(flinkHome.resolve("functions.jar").toString());
+    command.addAll(arguments);
+    cairn(command.toArray(String[]::new));
   }
 
   /** Submits a script through a job file, or upgrades the job to it. */

@@ -1,6 +1,6 @@
 /**
- * Flink's processes in the benchmarks of Flink SQL, and a function that their jobs call. Begin
- * reading at {@link io.cairn.benchmarks.sql.SqlNode}.
+ * Flink's processes in the benchmarks of Flink SQL, a function that their jobs call, and the
+ * program of {@code bin/bench commit}. Begin reading at {@link io.cairn.benchmarks.sql.SqlNode}.
  */
 @NullMarked
 package io.cairn.benchmarks.sql;
