@@ -29,6 +29,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A sink that writes records to files exactly once. A task writes the records between two
@@ -53,6 +55,8 @@ import org.jspecify.annotations.Nullable;
 public final class TransactionalFileSink<T>
     implements SpoolingSink<T>, IdempotentWriter.Provider<T>, Preflight, AutoCloseable {
 
+  private static final Logger log = LoggerFactory.getLogger(TransactionalFileSink.class);
+
   /** The subdirectory for files that are being written or are waiting for their checkpoint. */
   public static final String PENDING = "pending";
 
@@ -72,6 +76,7 @@ public final class TransactionalFileSink<T>
   private static final int MAX_OPEN_FILES = 128;
 
   private final URI directory;
+  private final FileRate rate = new FileRate();
   private WriteFormat<? super T> format;
   private SinkFileName.Owner owner = new SinkFileName.Owner("", 0, "unopened", 0);
   private IntPredicate standsFor = instance -> false;
@@ -326,6 +331,8 @@ public final class TransactionalFileSink<T>
     if (ended.isEmpty()) {
       return Optional.empty();
     }
+    rate.count(ended.size(), System.nanoTime())
+        .ifPresent(warning -> log.warn("the file sink {} {}", owner.operatorId(), warning));
     byte[] transaction = describe(ended);
     ended.clear();
     if (spool == null) {
