@@ -427,6 +427,7 @@ public final class Scenario {
             Preparations.NONE,
             Diagnosis.NONE);
     view = view.with(examiner.examine(view));
+    memory = memory.withGraces(view);
     return Reconciler.plan(view.with(preparer.update(view)), memory);
   }
 

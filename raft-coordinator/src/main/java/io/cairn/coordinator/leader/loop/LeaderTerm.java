@@ -98,6 +98,7 @@ public final class LeaderTerm implements Action.Cases<CompletableFuture<List<Out
     leaseMillis = seen.leaseMillis();
     LeaderView judged = seen.with(examiner.update(seen));
     LeaderView view = judged.with(preparer.update(judged));
+    memory = memory.withGraces(view);
     Plan plan = Reconciler.plan(view, memory);
     planned = view.state();
     for (Action action : plan.actions()) {

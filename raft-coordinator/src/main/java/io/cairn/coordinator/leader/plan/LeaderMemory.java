@@ -2,6 +2,7 @@ package io.cairn.coordinator.leader.plan;
 
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.value.JobId;
+import java.util.Map;
 import java.util.function.BiPredicate;
 import org.pcollections.HashTreePMap;
 import org.pcollections.HashTreePSet;
@@ -16,14 +17,18 @@ import org.pcollections.PSet;
  *     ended
  * @param failures the actions that failed and will be retried
  * @param published the completed checkpoints whose {@code _metadata} file is known to exist
+ * @param graces for each job with a short interval, the files that are next to be deleted
  */
 public record LeaderMemory(
-    PSet<ActionKey> underWay, PMap<ActionKey, Retry> failures, PSet<Cut> published) {
+    PSet<ActionKey> underWay,
+    PMap<ActionKey, Retry> failures,
+    PSet<Cut> published,
+    Map<JobId, ReadGrace> graces) {
   private static final long FIRST_BACKOFF_MILLIS = 100;
   private static final int MAX_DOUBLINGS = 6;
 
   public static final LeaderMemory EMPTY =
-      new LeaderMemory(HashTreePSet.empty(), HashTreePMap.empty(), HashTreePSet.empty());
+      new LeaderMemory(HashTreePSet.empty(), HashTreePMap.empty(), HashTreePSet.empty(), Map.of());
 
   /** A checkpoint of a job. */
   public record Cut(JobId job, CheckpointId checkpoint) {}
@@ -44,11 +49,11 @@ public record LeaderMemory(
   }
 
   public LeaderMemory begun(ActionKey key) {
-    return new LeaderMemory(underWay.plus(key), failures, published);
+    return new LeaderMemory(underWay.plus(key), failures, published, graces);
   }
 
   public LeaderMemory succeeded(ActionKey key) {
-    return new LeaderMemory(underWay.minus(key), failures.minus(key), published);
+    return new LeaderMemory(underWay.minus(key), failures.minus(key), published, graces);
   }
 
   /** Records a failure. The first retry comes after 100 ms, and the delay doubles up to 6.4 s. */
@@ -59,11 +64,19 @@ public record LeaderMemory(
     return new LeaderMemory(
         underWay.minus(key),
         failures.plus(key, new Retry(times, nowMillis + wait, why)),
-        published);
+        published,
+        graces);
+  }
+
+  /**
+   * Begins the next {@link ReadGrace} of each job whose last one is over. Call it before a plan.
+   */
+  public LeaderMemory withGraces(LeaderView view) {
+    return new LeaderMemory(underWay, failures, published, ReadGrace.renewed(graces, view));
   }
 
   public LeaderMemory publishedToo(JobId job, CheckpointId checkpoint) {
-    return new LeaderMemory(underWay, failures, published.plus(new Cut(job, checkpoint)));
+    return new LeaderMemory(underWay, failures, published.plus(new Cut(job, checkpoint)), graces);
   }
 
   /**
@@ -76,7 +89,7 @@ public record LeaderMemory(
         kept = kept.minus(cut);
       }
     }
-    return new LeaderMemory(underWay, failures, kept);
+    return new LeaderMemory(underWay, failures, kept, graces);
   }
 
   /**
@@ -90,6 +103,6 @@ public record LeaderMemory(
         kept = kept.minus(failure.getKey());
       }
     }
-    return new LeaderMemory(underWay, kept, published);
+    return new LeaderMemory(underWay, kept, published, graces);
   }
 }

@@ -4,6 +4,7 @@ import io.cairn.coordinator.leader.plan.Action;
 import io.cairn.coordinator.leader.plan.ActionKey;
 import io.cairn.coordinator.leader.plan.LeaderMemory;
 import io.cairn.coordinator.leader.plan.Plan;
+import io.cairn.coordinator.leader.plan.ReadGrace;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.protocol.value.CheckpointId;
@@ -27,7 +28,7 @@ public final class FileDuties {
    */
   static final int MAX_SEGMENTS_AT_ONCE = 256;
 
-  static final int MAX_CHECKPOINTS_AT_ONCE = 64;
+  static final int MAX_CHECKPOINTS_AT_ONCE = 256;
 
   private FileDuties() {}
 
@@ -54,8 +55,12 @@ public final class FileDuties {
   }
 
   private static void delete(Plan.Builder plan, JobState job) {
+    ReadGrace grace = plan.memory().graces().get(job.id());
     List<CheckpointId> checkpoints = new ArrayList<>();
     for (CheckpointState checkpoint : job.discardable()) {
+      if (grace != null && !grace.releases(checkpoint, plan)) {
+        continue;
+      }
       // A file that this leader is still writing would reappear after its deletion.
       boolean busy =
           isUnderWay(plan, ActionKey.Kind.WRITE_PENDING, job, checkpoint.id())
@@ -73,7 +78,9 @@ public final class FileDuties {
       if (writing || segments.size() == MAX_SEGMENTS_AT_ONCE) {
         break;
       }
-      segments.add(segment);
+      if (grace == null || grace.releases(segment, plan)) {
+        segments.add(segment);
+      }
     }
     if (!checkpoints.isEmpty() || !segments.isEmpty()) {
       ActionKey key = ActionKey.of(ActionKey.Kind.DELETE, job.id());
