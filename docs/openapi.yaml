@@ -744,7 +744,10 @@ paths:
       x-role: viewer
       tags: [checkpoints]
       summary: List a job's checkpoints, newest first
-      parameters: [{$ref: "#/components/parameters/consistency"}, {$ref: "#/components/parameters/limit"}]
+      parameters:
+        - {$ref: "#/components/parameters/consistency"}
+        - {$ref: "#/components/parameters/limit"}
+        - {name: only, in: query, description: List only the checkpoints that were aborted, schema: {type: string, enum: [aborted]}}
       responses:
         "200": {description: "The checkpoints, with counts and statistics", content: {application/json: {schema: {$ref: "#/components/schemas/Checkpoints"}}}}
         default: {$ref: "#/components/responses/Problem"}

@@ -77,6 +77,11 @@ public final class JobClient {
     return get("/checkpoints?limit=" + limit, CheckpointHistory.class);
   }
 
+  /** Returns the job's newest aborted checkpoints. Coordinators before 0.7.0 list all of them. */
+  public CheckpointHistory abortedCheckpoints(int limit) throws InterruptedException {
+    return get("/checkpoints?only=aborted&limit=" + limit, CheckpointHistory.class);
+  }
+
   /** Returns a checkpoint with its tasks. */
   public CheckpointInfo checkpoint(long id) throws InterruptedException {
     return get("/checkpoints/" + id, CheckpointInfo.class);

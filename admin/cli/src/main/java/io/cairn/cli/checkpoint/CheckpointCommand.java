@@ -62,9 +62,15 @@ public final class CheckpointCommand implements Runnable {
               paramLabel = "N",
               defaultValue = "20",
               description = "The maximum number of checkpoints to list (default ${DEFAULT-VALUE}).")
-          int limit)
+          int limit,
+      @Option(names = "--aborted", description = "List only the checkpoints that were aborted.")
+          boolean aborted)
       throws InterruptedException {
-    admin.show(spec, admin.askJob(job, client -> client.checkpoints(limit)), CheckpointLines::list);
+    admin.show(
+        spec,
+        admin.askJob(
+            job, client -> aborted ? client.abortedCheckpoints(limit) : client.checkpoints(limit)),
+        CheckpointLines::list);
     return ExitCode.OK;
   }
 

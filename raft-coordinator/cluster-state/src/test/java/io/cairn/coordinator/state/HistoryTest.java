@@ -23,6 +23,7 @@ import io.cairn.coordinator.state.model.Placement;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Incarnation;
 import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.state.value.TaskPhase;
 import java.util.List;
 import java.util.Random;
@@ -84,6 +85,38 @@ class HistoryTest {
     assertEquals(AbortReason.PERSON, kept.abort());
     assertEquals(
         History.EACH_JOB + History.MAX_OTHERS, job(scenario, 2).checkpoints().all().size());
+    Walk.checkRoundTrip(scenario.state());
+  }
+
+  /** So many more checkpoints of the job complete, and the subsumed ones are deleted. */
+  private static void complete(Scenario scenario, long job, int count) {
+    for (int i = 0; i < count; i++) {
+      long id = job(scenario, job).lastCheckpoint().value() + 1;
+      scenario
+          .then(Samples.request(job, CheckpointKind.PERIODIC, ""))
+          .then(Samples.inlineAck(job, 1, 0, id))
+          .then(new CheckpointEvent.MetadataDurable(new JobId(job), new CheckpointId(id), 100, 1));
+      for (CheckpointState subsumed : job(scenario, job).discardable()) {
+        scenario.then(
+            new CheckpointEvent.FilesDeleted(new JobId(job), List.of(), List.of(subsumed.id())));
+      }
+    }
+  }
+
+  @Test
+  void aFastJobForgetsItsOwnCompletedCheckpointsFirst() {
+    Scenario scenario = cluster(2, RuleLevel.FAIR_HISTORY);
+    complete(scenario, 1, 300);
+    abort(scenario, 2, History.ABORTED_OF_A_JOB + 1);
+    complete(scenario, 2, 2_000);
+    assertEquals(300, job(scenario, 1).checkpoints().all().size());
+    assertEquals(History.MAX_OTHERS, scenario.state().history().others().size());
+    JobState fast = job(scenario, 2);
+    assertNull(fast.checkpoint(new CheckpointId(1)));
+    for (int id = 2; id <= History.ABORTED_OF_A_JOB + 1; id++) {
+      assertEquals(AbortReason.PERSON, fast.checkpoint(new CheckpointId(id)).abort());
+    }
+    assertNull(fast.checkpoint(new CheckpointId(History.ABORTED_OF_A_JOB + 2)));
     Walk.checkRoundTrip(scenario.state());
   }
 

@@ -39,13 +39,20 @@ final class CheckpointJson {
   }
 
   static CheckpointHistory history(
-      ClusterState state, JobState job, LiveProgress live, JsonCache kept, int limit) {
+      ClusterState state,
+      JobState job,
+      LiveProgress live,
+      JsonCache kept,
+      int limit,
+      boolean onlyAborted) {
     List<Object> rows = new ArrayList<>();
     for (CheckpointState checkpoint : job.checkpoints().all().descendingValues()) {
       if (rows.size() == limit) {
         break;
       }
-      if (checkpoint.wasCompleted() && !job.holdsState(checkpoint)) {
+      if (onlyAborted
+          ? checkpoint.abort() == null
+          : checkpoint.wasCompleted() && !job.holdsState(checkpoint)) {
         continue;
       }
       Inputs inputs = Inputs.of(job, checkpoint, false);

@@ -258,11 +258,15 @@ public final class Reads {
 
   public CompletableFuture<Reply> checkpoints(Call call) {
     int limit = limit(call);
+    String only = call.query().get("only");
+    if (only != null && !only.equals("aborted")) {
+      throw Body.wrong("only", "should be 'aborted' or absent, but is '" + only + "'");
+    }
     return read(
         call,
         state -> {
           JobState job = JobLookup.asked(state, call);
-          return Reply.ok(CheckpointJson.history(state, job, live, kept, limit));
+          return Reply.ok(CheckpointJson.history(state, job, live, kept, limit, only != null));
         });
   }
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.coordinator.admin.AdminFixture;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.MemberEvent;
@@ -91,6 +92,13 @@ class CheckpointDetailTest {
       JsonNode row = admin.get("jobs/1/checkpoints").json().at("/checkpoints/0");
       assertEquals("ABORTED", row.path("state").asText());
       assertEquals("PERSON: not now", row.path("reason").asText());
+      admin.replica.applyAsOther(
+          List.of(new CheckpointEvent.CheckpointRequest(job, CheckpointKind.PERIODIC, "")));
+      assertEquals(2, admin.get("jobs/1/checkpoints").json().path("checkpoints").size());
+      JsonNode aborted = admin.get("jobs/1/checkpoints?only=aborted").json().path("checkpoints");
+      assertEquals(1, aborted.size());
+      assertEquals(row, aborted.get(0));
+      assertEquals(400, admin.get("jobs/1/checkpoints?only=slow").status());
       assertEquals("ABORTED", admin.get("jobs/1/checkpoints/1").json().path("state").asText());
     }
   }

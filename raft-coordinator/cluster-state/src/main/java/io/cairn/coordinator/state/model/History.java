@@ -9,14 +9,14 @@ import org.pcollections.TreePMap;
 
 /**
  * The ended checkpoints (SUBSUMED, ABORTED or DISCARDED) of all jobs, in the order in which they
- * are forgotten. Each of them has a summary in the replicated state. The newer ones also keep one
- * row of details for each task.
+ * have ended. Each of them has a summary in the replicated state. The newer ones also keep one row
+ * of details for each task.
  *
  * <p>The history is derived from the jobs and from the format level, which is the version of the
  * stored formats that the cluster uses. So it is neither hashed nor stored in Raft snapshots.
  *
  * <p>Each job keeps its newest {@link #EACH_JOB} ended checkpoints, whatever other jobs do. Of the
- * remaining ended checkpoints, the cluster keeps the newest {@link #MAX_OTHERS}. With {@code
+ * remaining ended checkpoints, the cluster keeps {@link #MAX_OTHERS}. With {@code
  * ClusterLimits.USUAL.jobs()} jobs, there are at most 1,000 x 20 + 1,000 = 21,000 summaries.
  * Depending on the length of its abort reason, a summary takes 0.4 to 0.8 KB in memory and 0.05 to
  * 0.55 KB in a snapshot. The totals are 8 to 17 MB in memory and 1 to 12 MB in a snapshot.
@@ -46,6 +46,9 @@ public record History(
    */
   public static final int MAX_OTHERS = 1_000;
 
+  /** So many aborted checkpoints of a job stay while newer completed ones are forgotten. */
+  public static final int ABORTED_OF_A_JOB = 100;
+
   /**
    * The maximum number of per-task rows of ended checkpoints in the cluster. They take about 10 MB.
    */
@@ -54,7 +57,7 @@ public record History(
   /** Identifies an ended checkpoint. Entries are ordered by the time of their end. */
   public record Entry(long endedElapsedMillis, JobId job, CheckpointId checkpoint)
       implements Comparable<Entry> {
-    static Entry of(JobId job, CheckpointState checkpoint) {
+    public static Entry of(JobId job, CheckpointState checkpoint) {
       return new Entry(checkpoint.endedElapsedMillis(), job, checkpoint.id());
     }
 

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.state.rules;
 
 import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
 import io.cairn.coordinator.protocol.Cleanup;
 import io.cairn.coordinator.protocol.StepResult;
 import io.cairn.coordinator.protocol.value.CheckpointId;
@@ -8,14 +9,17 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.History;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.state.value.RuleLevel;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the {@link History} of ended checkpoints within its limits. The history holds a summary of
- * each checkpoint and, for the newer ones, a row of details for each task. The oldest rows and
- * summaries are dropped first.
+ * each checkpoint and, for the newer ones, a row of details for each task. The oldest rows are
+ * dropped first.
  */
 public final class HistoryRules {
   private HistoryRules() {}
@@ -61,7 +65,51 @@ public final class HistoryRules {
     while (next.history().rows() > History.MAX_ROWS) {
       next = dropRows(next, next.history().detailed().firstKey());
     }
-    return next.history().others().size() > History.MAX_OTHERS ? dropOldest(next, spared) : next;
+    if (next.history().others().size() <= History.MAX_OTHERS) {
+      return next;
+    }
+    ClusterState fair = next.hasLevel(RuleLevel.FAIR_HISTORY) ? dropOfLongest(next) : null;
+    return fair == null ? dropOldest(next, spared) : fair;
+  }
+
+  /**
+   * Drops a summary of the job that has the most, so that a job with fifty checkpoints in a second
+   * does not push out those of its neighbours. Its aborted checkpoints are what somebody will look
+   * for in the morning, so its oldest completed one goes instead. Returns null if the job has no
+   * summary to spare whose files are gone.
+   */
+  private static @Nullable ClusterState dropOfLongest(ClusterState state) {
+    JobState longest = null;
+    for (JobState job : state.jobs().values()) {
+      if (longest == null || job.checkpoints().all().size() > longest.checkpoints().all().size()) {
+        longest = job;
+      }
+    }
+    History.Entry entry = longest == null ? null : leastTelling(state.history(), longest);
+    return entry == null
+        ? null
+        : ProtocolSteps.apply(
+            state.withHistory(state.history().minus(entry)),
+            entry.job(),
+            new Cleanup.Forget(entry.checkpoint()));
+  }
+
+  private static History.@Nullable Entry leastTelling(History history, JobState job) {
+    List<History.Entry> aborted = new ArrayList<>();
+    for (CheckpointState checkpoint : job.checkpoints().values()) {
+      History.Entry entry = History.Entry.of(job.id(), checkpoint);
+      if (checkpoint.status() == CheckpointStatus.DISCARDED
+          && history.others().containsKey(entry)) {
+        if (checkpoint.wasCompleted()) {
+          return entry;
+        }
+        aborted.add(entry);
+        if (aborted.size() > History.ABORTED_OF_A_JOB) {
+          break;
+        }
+      }
+    }
+    return aborted.isEmpty() ? null : aborted.get(0);
   }
 
   /**

@@ -77,6 +77,9 @@ public final class RuleLevel {
   /** A restored job records the job ids that it has skipped, so that an old log hides no job. */
   public static final int SKIPPED_JOBS = 15;
 
+  /** The job with the most summaries of checkpoints gives one up, and aborted ones stay longer. */
+  public static final int FAIR_HISTORY = 15;
+
   /** A Flink job that starts from older state skips the checkpoint ids that its name has used. */
   public static final int UNUSED_CHECKPOINT_IDS = 15;
 
