@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileStatus;
@@ -26,6 +27,10 @@ import org.slf4j.LoggerFactory;
  * Finds the DataNode that holds a pipeline up. The pipeline itself cannot tell: its DataNodes wait
  * a minute for each other, and they report no delay at all. So each DataNode gets a test write of
  * its own, and is judged beside its peers. What slows all of them down blames none.
+ *
+ * <p>A DataNode gives new blocks to its disks in turn, so one test misses a single disk that hangs.
+ * A series of tests finds it. Only the first test of a series measures the speed. The others must
+ * only not hang, because among many tests some are slow by chance.
  *
  * <p>A test is an ordinary file that is synced and then deleted without being closed, so it needs
  * no other permission than the store has. The methods of this class block for seconds.
@@ -44,6 +49,11 @@ final class DataNodeProbes {
 
   /** Avoiding a DataNode that has only one healthy peer costs the second replica. */
   private static final long SLOW_BESIDE_ONE_MILLIS = 4_000;
+
+  /** A series has a test for each disk of a large DataNode. */
+  private static final int DISKS = 16;
+
+  private static final long HUNG_MILLIS = 2_500;
 
   private static final int TIMES_SLOWER = 8;
   private static final long ROUND_MILLIS = 15_000;
@@ -84,17 +94,21 @@ final class DataNodeProbes {
     this.threads = threads;
   }
 
-  /** Marks the DataNodes as bad that fail twice in a row, and returns whether there was one. */
-  boolean compare(List<DatanodeInfo> nodes) throws IOException {
+  /**
+   * Marks the DataNodes as bad that fail twice, and returns whether there was one.
+   *
+   * @param stalled whether a pipeline has stood still or broken, which justifies a whole series
+   */
+  boolean compare(List<DatanodeInfo> nodes, boolean stalled) throws IOException {
     List<DatanodeInfo> once =
-        failures(nodes).stream()
+        series(nodes, stalled ? DISKS : 1).stream()
             .map(BadDataNodes.Failure::node)
             .filter(one -> !bad.contains(one))
             .toList();
     List<BadDataNodes.Failure> twice =
         once.isEmpty()
             ? List.of()
-            : failures(nodes).stream().filter(one -> once.contains(one.node())).toList();
+            : series(nodes, DISKS).stream().filter(one -> once.contains(one.node())).toList();
     twice.forEach(bad::failed);
     for (FileStatus left : fileSystem.listStatus(directory)) {
       if (System.currentTimeMillis() - left.getModificationTime() > LEFTOVER_MILLIS) {
@@ -106,21 +120,40 @@ final class DataNodeProbes {
 
   /** Tests whether a bad DataNode has recovered. */
   void retest(BadDataNodes.Failure last) throws IOException {
-    Probe probe = start(last.node());
-    await(() -> probe.isDecided(last.limitMillis()));
-    if (probe.exceeds(last.limitMillis())) {
-      bad.failed(last);
-    } else if (probe.passed) {
-      bad.passed(last.node());
+    for (int test = 0; test < DISKS; test++) {
+      long limit = Math.max(last.limitMillis(), test == 0 ? 0 : HUNG_MILLIS);
+      Probe probe = start(last.node());
+      await(() -> probe.isDecided(limit));
+      if (probe.exceeds(limit)) {
+        bad.failed(last);
+        return;
+      } else if (!probe.passed) {
+        return;
+      }
     }
+    bad.passed(last.node());
   }
 
-  private List<BadDataNodes.Failure> failures(List<DatanodeInfo> nodes) throws IOException {
-    List<Probe> probes = nodes.stream().map(this::start).toList();
-    await(() -> probes.stream().allMatch(one -> one.isDecided(limitMillis(probes))));
-    long limit = limitMillis(probes);
+  /** Tests the DataNodes side by side, until some fail or none passes. */
+  private List<BadDataNodes.Failure> series(List<DatanodeInfo> nodes, int tests)
+      throws IOException {
+    List<BadDataNodes.Failure> found = List.of();
+    for (int test = 0; test < tests && found.isEmpty(); test++) {
+      long least = test == 0 ? 0 : HUNG_MILLIS;
+      List<Probe> probes = nodes.stream().map(this::start).toList();
+      LongSupplier limit = () -> Math.max(least, limitMillis(probes));
+      await(() -> probes.stream().allMatch(one -> one.isDecided(limit.getAsLong())));
+      if (limit.getAsLong() == Long.MAX_VALUE) {
+        break;
+      }
+      found = failures(probes, limit.getAsLong());
+    }
+    return found;
+  }
+
+  private List<BadDataNodes.Failure> failures(List<Probe> probes, long limit) {
     return probes.stream()
-        .filter(one -> limit != Long.MAX_VALUE && one.exceeds(limit))
+        .filter(one -> one.exceeds(limit))
         .map(
             one ->
                 new BadDataNodes.Failure(

@@ -72,7 +72,7 @@ final class HdfsWatch implements AutoCloseable {
   private volatile boolean testing;
 
   private volatile long quietUntilNanos = System.nanoTime();
-  private volatile List<DatanodeInfo> suspects = List.of();
+  private volatile HdfsWrite.Suspects suspects = HdfsWrite.Suspects.NONE;
   private @Nullable Future<?> ticks;
   private boolean closed;
 
@@ -163,8 +163,8 @@ final class HdfsWatch implements AutoCloseable {
     }
   }
 
-  private void note(List<DatanodeInfo> pipeline) {
-    if (!pipeline.isEmpty()) {
+  private void note(HdfsWrite.Suspects pipeline) {
+    if (!pipeline.nodes().isEmpty() && (pipeline.stalled() || !suspects.stalled())) {
       suspects = pipeline;
     }
   }
@@ -179,16 +179,16 @@ final class HdfsWatch implements AutoCloseable {
     if (testing) {
       return;
     }
-    List<DatanodeInfo> pipeline = suspects;
-    if (!pipeline.isEmpty() && System.nanoTime() - quietUntilNanos >= 0) {
-      suspects = List.of();
-      test(() -> compare(pipeline));
+    HdfsWrite.Suspects pipeline = suspects;
+    if (!pipeline.nodes().isEmpty() && System.nanoTime() - quietUntilNanos >= 0) {
+      suspects = HdfsWrite.Suspects.NONE;
+      test(() -> compare(pipeline.nodes(), pipeline.stalled()));
     } else {
       bad.claimRetest(fileSystem.getUri()).ifPresent(last -> test(() -> probes.retest(last)));
     }
   }
 
-  private void compare(List<DatanodeInfo> pipeline) throws IOException {
+  private void compare(List<DatanodeInfo> pipeline, boolean stalled) throws IOException {
     List<DatanodeInfo> nodes =
         Stream.concat(pipeline.stream(), replication.known().stream())
             .distinct()
@@ -196,7 +196,7 @@ final class HdfsWatch implements AutoCloseable {
             .toList();
     if (nodes.size() > 1 && pipeline.stream().noneMatch(bad::contains)) {
       quietUntilNanos = System.nanoTime() + QUIET_NANOS;
-      if (probes.compare(nodes)) {
+      if (probes.compare(nodes, stalled)) {
         quietUntilNanos = System.nanoTime();
       }
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.hadoop.hdfs.protocol.DatanodeID;
 import org.apache.hadoop.hdfs.protocol.DatanodeInfo;
 import org.apache.hadoop.hdfs.protocol.LocatedBlock;
@@ -51,6 +52,9 @@ final class HdfsWrite implements PipelineListener {
   private boolean singleIsWanted;
   private long waitedMillis;
   private volatile boolean waiting;
+
+  /** For how long the writer has been inside its present call. */
+  private final AtomicLong callMillis = new AtomicLong();
 
   /**
    * Creates the state of a file without blocks.
@@ -162,10 +166,22 @@ final class HdfsWrite implements PipelineListener {
   /** Notes whether the writer is inside a call of Hadoop's stream. */
   void waits(boolean inside) {
     waiting = inside;
+    callMillis.set(0);
+  }
+
+  /**
+   * The DataNodes that should be tested.
+   *
+   * @param stalled whether their pipeline has stood still or broken, instead of being only busy
+   */
+  record Suspects(List<DatanodeInfo> nodes, boolean stalled) {
+    static final Suspects NONE = new Suspects(List.of(), false);
   }
 
   /** Lets some time pass, and returns the DataNodes that should be tested, if any. */
-  synchronized List<DatanodeInfo> suspects(long passedMillis) {
+  synchronized Suspects suspects(long passedMillis) {
+    boolean stalled =
+        callMillis.addAndGet(waiting ? passedMillis : 0) > SLOW_MILLIS / 2 || !broken.isEmpty();
     waitedMillis += waiting ? passedMillis : 0;
     List<DatanodeInfo> suspects = broken;
     broken = List.of();
@@ -176,6 +192,8 @@ final class HdfsWrite implements PipelineListener {
         dropBadNode.run();
       }
     }
-    return suspects.stream().anyMatch(bad::contains) ? List.of() : suspects;
+    return suspects.stream().anyMatch(bad::contains)
+        ? Suspects.NONE
+        : new Suspects(suspects, stalled);
   }
 }

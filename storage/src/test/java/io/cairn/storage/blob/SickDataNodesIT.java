@@ -62,6 +62,13 @@ class SickDataNodesIT {
   private final String root = "/" + UUID.randomUUID();
   private BlobStore store;
 
+  /** The DataNodes that hang have so many disks. They take blocks in turn, and the first hangs. */
+  private volatile int disks = 1;
+
+  private final AtomicInteger blocks = new AtomicInteger();
+  private final ThreadLocal<Integer> disk =
+      ThreadLocal.withInitial(() -> blocks.getAndIncrement() % disks);
+
   /** The NameNode does not add replicas later, so the tests see those that were written. */
   @BeforeAll
   static void start() {
@@ -90,7 +97,8 @@ class SickDataNodesIT {
           public void delayWriteToDisk() {
             ThreadGroup group = Thread.currentThread().getThreadGroup();
             packets.incrementAndGet();
-            while (hanging.stream().anyMatch(node -> threadsOf(node).equals(group))) {
+            while (hanging.stream().anyMatch(node -> threadsOf(node).equals(group))
+                && disk.get() == 0) {
               LockSupport.parkNanos(20_000_000);
             }
             if (failing.stream().anyMatch(node -> threadsOf(node).equals(group))) {
@@ -125,6 +133,20 @@ class SickDataNodesIT {
       out.write(content, HALF, HALF);
     }
     assertAvoided(victim, "first");
+  }
+
+  @Test
+  void aDataNodeWithOneHungDiskOfSeveralIsAvoidedAndFailsItsNextTest() throws IOException {
+    DataNode victim = hdfs.servers().getDataNodes().get(1);
+    disks = 4;
+    hanging.add(victim);
+    write("first");
+    assertAvoided(victim, "first");
+
+    int tested = blocks.get();
+    BAD.needed();
+    await(() -> blocks.get() >= tested + disks || BAD.all().isEmpty());
+    assertEquals(1, BAD.all().size());
   }
 
   @Test
@@ -191,10 +213,10 @@ class SickDataNodesIT {
     try (HadoopClient client = new HadoopClient(uri, new Configuration(), files, true)) {
       DataNodeProbes probes = new DataNodeProbes(client, new Path(uri), files, BAD, Runnable::run);
       List<DatanodeInfo> all = List.of(hdfs.servers().getFileSystem().getDataNodeStats());
-      assertFalse(probes.compare(all));
+      assertFalse(probes.compare(all, true));
       failing.remove(hdfs.servers().getDataNodes().get(0));
       write("empty", 0);
-      assertTrue(probes.compare(all));
+      assertTrue(probes.compare(all, false));
     }
   }
 
