@@ -108,5 +108,8 @@ public final class SinceLevel {
   /** The snapshot of a bare operator may hold in-flight records. */
   public static final int BARE_IN_FLIGHT = 14;
 
+  /** A snapshot may hold a changelog of its keyed state. */
+  public static final int CHANGELOGS = 15;
+
   private SinceLevel() {}
 }

@@ -34,7 +34,8 @@ final class BaseFiles {
 
   /**
    * Maps each local file that needs no upload to its blocks in a base snapshot. A file may have had
-   * another name there.
+   * another name there. If the base has only a shorter part of a file, the file is mapped to that
+   * part.
    */
   static Map<SnapshotFile, SnapshotIndex.StoredFile> reusable(
       List<SnapshotIndex> bases, List<SnapshotFile> local) {
@@ -42,21 +43,27 @@ final class BaseFiles {
     Map<UUID, SnapshotIndex.StoredFile> stored = new HashMap<>();
     for (SnapshotIndex base : bases) {
       base.files().stream()
-          .filter(one -> one.file().immutable())
+          .filter(one -> isShared(one.file()))
           .forEach(one -> stored.putIfAbsent(one.file().contentId(), one));
     }
     for (SnapshotFile file : local) {
-      SnapshotIndex.StoredFile same = file.immutable() ? stored.get(file.contentId()) : null;
+      SnapshotIndex.StoredFile same = isShared(file) ? stored.get(file.contentId()) : null;
       if (same != null
           && same.file().length() == file.length()
           && same.file().crc32c() == file.crc32c()) {
         reusable.put(file, new SnapshotIndex.StoredFile(file, same.blocks()));
+      } else if (same != null && same.file().isPart() && same.file().length() < file.length()) {
+        reusable.put(file, same);
       }
     }
     Set<String> abandoned = abandoned(reusable);
     Predicate<SnapshotIndex.Block> isAbandoned = block -> abandoned.contains(block.segment());
     reusable.values().removeIf(one -> one.blocks().stream().anyMatch(isAbandoned));
     return reusable;
+  }
+
+  private static boolean isShared(SnapshotFile file) {
+    return file.immutable() || file.isPart();
   }
 
   /**

@@ -85,11 +85,13 @@ final class LocalCopy implements LocalFiles {
   /**
    * Returns whether the source has the file's length and checksum.
    *
-   * @param verified whether the checksum is known to be right, so that the source need not be read
+   * @param verified whether the checksum is known to be right, so that the source need not be read.
+   *     A changelog is read anyway, because it has no checksums of its own.
    */
   static boolean isIntact(Path source, SnapshotFile file, boolean verified) {
     try {
-      if (Files.size(source) == file.length() && (verified || Crc32c.of(source) == file.crc32c())) {
+      if (Files.size(source) == file.length()
+          && ((verified && !file.isChangelog()) || Crc32c.of(source) == file.crc32c())) {
         return true;
       }
       LOG.warn("local copy {} is damaged", source);

@@ -39,13 +39,18 @@ public record LocalSnapshot(Path directory, List<SnapshotFile> files, Bytes cont
 
   /**
    * The name of an empty file that divides the list of files. The files after it are <i>uploaded
-   * ahead</i>: a running compaction has written them, and they will belong to the state only when
-   * it has ended. They spread a large upload over many checkpoints, and a restore does not need
-   * them. A snapshot without such files has no marker.
+   * ahead</i>: a compaction or a flush has written them, and only a later snapshot needs them. They
+   * spread a large upload over many checkpoints, and a restore does not need them. A snapshot
+   * without such files has no marker.
    */
   public static final String AHEAD_MARKER = "uploaded-ahead";
 
   private static final String MAGIC = "CRNLIST1";
+
+  /**
+   * The same format, for a list with a file that {@linkplain SnapshotFile#needsVersion2 needs it}.
+   */
+  private static final String MAGIC_2 = "CRNLIST2";
 
   /** Copies the list. */
   public LocalSnapshot {
@@ -81,6 +86,18 @@ public record LocalSnapshot(Path directory, List<SnapshotFile> files, Bytes cont
         : Files.newInputStream(directory.resolve(file.name()));
   }
 
+  /** Opens one of the snapshot's files for reading from a position on. */
+  InputStream open(SnapshotFile file, long position) throws IOException {
+    InputStream in = open(file);
+    try {
+      in.skipNBytes(position);
+      return in;
+    } catch (IOException e) {
+      in.close();
+      throw e;
+    }
+  }
+
   /**
    * Returns the description of a file, reading the whole file to compute its checksum.
    *
@@ -113,17 +130,19 @@ public record LocalSnapshot(Path directory, List<SnapshotFile> files, Bytes cont
 
   /** Writes the file list durably into the directory, and atomically replaces any older list. */
   public void writeList() throws IOException {
-    DurableFiles.write(directory.resolve(LIST_FILE), SealedBytes.seal(MAGIC, this::writeBody));
+    DurableFiles.write(directory.resolve(LIST_FILE), sealedList());
   }
 
   /** Writes the file list into a directory that has none. {@link #sync} makes it durable. */
   public void writeListUnsynced() throws IOException {
-    Files.write(directory.resolve(LIST_FILE), SealedBytes.seal(MAGIC, this::writeBody));
+    Files.write(directory.resolve(LIST_FILE), sealedList());
   }
 
   /**
-   * Makes a snapshot on disk survive a power loss. Its immutable files were synced when they were
-   * written. The caller must sync the parent of the snapshot's directory.
+   * Makes a snapshot on disk survive a power loss. Its table files were synced when they were
+   * written. Its changelog, and the manifest that goes with one, are not synced, because that would
+   * cost more than the snapshot. A restore downloads them if their checksums are wrong. The caller
+   * must sync the parent of the snapshot's directory.
    */
   public void sync() throws IOException {
     for (SnapshotFile file : files) {
@@ -160,9 +179,10 @@ public record LocalSnapshot(Path directory, List<SnapshotFile> files, Bytes cont
   public static LocalSnapshot readList(Path directory) throws IOException {
     Path list = directory.resolve(LIST_FILE);
     var origin = new SealedBytes.Origin(list.toString(), 0, "");
+    byte[] sealed = Files.readAllBytes(list);
     return SealedBytes.unseal(
-        MAGIC,
-        Files.readAllBytes(list),
+        SealedBytes.hasMagic(MAGIC, sealed) ? MAGIC : MAGIC_2,
+        sealed,
         origin,
         in -> {
           int count = SealedBytes.readCount(in, SnapshotFileCodec.MINIMUM_BYTES);
@@ -172,6 +192,11 @@ public record LocalSnapshot(Path directory, List<SnapshotFile> files, Bytes cont
           }
           return new LocalSnapshot(directory, files);
         });
+  }
+
+  private byte[] sealedList() {
+    boolean second = files.stream().anyMatch(SnapshotFile::needsVersion2);
+    return SealedBytes.seal(second ? MAGIC_2 : MAGIC, this::writeBody);
   }
 
   private void writeBody(DataOutputStream out) throws IOException {

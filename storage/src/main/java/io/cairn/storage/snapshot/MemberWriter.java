@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Uploads the files of one snapshot, which is a <i>member</i> of a group of snapshots that are
@@ -34,11 +35,13 @@ final class MemberWriter {
 
     this.reusable = BaseFiles.reusable(bases, request.local().files());
     totalBytes =
-        request.local().files().stream()
-            .filter(file -> !reusable.containsKey(file))
-            .mapToLong(SnapshotFile::length)
-            .sum();
+        request.local().files().stream().mapToLong(file -> file.length() - reusedBytes(file)).sum();
     this.buffer = segments.blockBuffer(totalBytes);
+  }
+
+  private long reusedBytes(SnapshotFile file) {
+    SnapshotIndex.StoredFile stored = reusable.get(file);
+    return stored == null ? 0 : stored.file().length();
   }
 
   /** Returns the total size of the files that must be written. */
@@ -64,17 +67,19 @@ final class MemberWriter {
     segments.expect(Math.max(totalBytes, request.local().stateBytes()));
     for (SnapshotFile file : request.local().files()) {
       SnapshotIndex.StoredFile stored = reusable.get(file);
-      files.add(stored != null ? stored : write(file));
+      files.add(stored != null && stored.file().equals(file) ? stored : write(file, stored));
     }
     return new SnapshotIndex(files);
   }
 
-  private SnapshotIndex.StoredFile write(SnapshotFile file) throws IOException {
+  /** Writes a file, or what follows the part of it that is stored already. */
+  private SnapshotIndex.StoredFile write(SnapshotFile file, SnapshotIndex.@Nullable StoredFile part)
+      throws IOException {
     Path path = request.local().directory().resolve(file.name());
-    List<SnapshotIndex.Block> blocks = new ArrayList<>();
-    int crc = 0;
+    List<SnapshotIndex.Block> blocks = new ArrayList<>(part == null ? List.of() : part.blocks());
+    int crc = part == null ? 0 : part.file().crc32c();
     try (InputStream in = openLocal(file)) {
-      long left = file.length();
+      long left = file.length() - reusedBytes(file);
       while (left > 0) {
         int length = (int) Math.min(buffer.length, left);
         readLocal(in, length, path, file.length() - left);
@@ -95,7 +100,7 @@ final class MemberWriter {
 
   private InputStream openLocal(SnapshotFile file) throws LocalReadException {
     try {
-      return request.local().open(file);
+      return request.local().open(file, reusedBytes(file));
     } catch (IOException e) {
       throw new LocalReadException(e);
     }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
@@ -119,6 +120,12 @@ public final class SealedBytes {
       throw new IOException("impossible count " + count);
     }
     return count;
+  }
+
+  /** Returns whether sealed bytes begin with a magic string. */
+  static boolean hasMagic(String magic, byte[] sealed) {
+    return sealed.length >= MAGIC_LENGTH
+        && Arrays.equals(sealed, 0, MAGIC_LENGTH, magicBytes(magic), 0, MAGIC_LENGTH);
   }
 
   private static byte[] magicBytes(String magic) {

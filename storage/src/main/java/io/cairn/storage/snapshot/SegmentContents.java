@@ -53,7 +53,7 @@ public record SegmentContents(List<Member> files, Map<String, Long> unknownBytes
                 new SnapshotIndex.Block(segment, entry.offset(), entry.length(), entry.crc32c()));
           } else {
             index(in, info.path(), entry).files().stream()
-                .filter(file -> !file.blocks().isEmpty())
+                .filter(file -> !file.blocks().isEmpty() && !file.file().isPart())
                 .forEach(file -> indexed.putIfAbsent(file.blocks().get(0), file));
           }
         }
@@ -82,7 +82,8 @@ public record SegmentContents(List<Member> files, Map<String, Long> unknownBytes
       throws IOException {
     byte[] bytes = new byte[entry.length()];
     in.readFully(entry.offset(), bytes, 0, bytes.length);
-    return SnapshotIndex.decode(bytes, new SealedBytes.Origin(path, entry.offset(), ""));
+    // The files that an index inherits are listed by the index with which they were uploaded.
+    return SnapshotIndexCodec.decode(bytes, new SealedBytes.Origin(path, entry.offset(), "")).own();
   }
 
   /** Returns the ids of the state stores that have written the files of a snapshot. */

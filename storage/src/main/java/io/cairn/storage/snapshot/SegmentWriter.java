@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
@@ -94,7 +96,9 @@ final class SegmentWriter {
     while (!next.isEmpty()) {
       UploadMember member = next.remove();
       try {
-        MemberWriter writer = new MemberWriter(member.request(), baseIndexes(member), segments);
+        Map<StoredSnapshot, SnapshotIndex> bases = baseIndexes(member);
+        MemberWriter writer =
+            new MemberWriter(member.request(), List.copyOf(bases.values()), segments);
         if (segments.position() + writer.totalBytes() > SegmentUploader.MAX_GROUP_BYTES) {
           if (!uploads.isEmpty()) {
             next.addFirst(member);
@@ -103,7 +107,7 @@ final class SegmentWriter {
           }
           queue.stopAccepting(group);
         }
-        uploads.add(upload(member.request(), segments, writer));
+        uploads.add(upload(member.request(), segments, writer, bases));
       } catch (LocalReadException e) {
         return new MemberFailure(member, e.failure());
       }
@@ -135,8 +139,16 @@ final class SegmentWriter {
   private record MemberUpload(StoredSnapshot result, SnapshotIndex index) {}
 
   private static MemberUpload upload(
-      UploadRequest request, SegmentSeries segments, MemberWriter writer) throws IOException {
+      UploadRequest request,
+      SegmentSeries segments,
+      MemberWriter writer,
+      Map<StoredSnapshot, SnapshotIndex> bases)
+      throws IOException {
     SnapshotIndex index = writer.writeBlocks();
+    StoredSnapshot base = request.base();
+    if (base != null && bases.containsKey(base)) {
+      index = index.inheriting(bases.get(base), SnapshotIndex.Location.of(base));
+    }
     byte[] encoded = index.encode();
     if (encoded.length > StoredSnapshot.MAX_INDEX_BYTES) {
       throw new LocalReadException(
@@ -167,9 +179,9 @@ final class SegmentWriter {
    * Returns the indexes of the <i>bases</i>, which are the earlier snapshots whose files this
    * upload may reuse. An index tells where those files are stored.
    */
-  private List<SnapshotIndex> baseIndexes(UploadMember member) throws IOException {
+  private Map<StoredSnapshot, SnapshotIndex> baseIndexes(UploadMember member) throws IOException {
     UploadRequest request = member.request();
-    List<SnapshotIndex> bases = new ArrayList<>();
+    Map<StoredSnapshot, SnapshotIndex> bases = new LinkedHashMap<>();
     if (request.base() != null) {
       addIndex(request, request.base(), true, bases);
     }
@@ -181,15 +193,19 @@ final class SegmentWriter {
     return bases;
   }
 
-  /** Adds the index of a base to a list, unless the base has no index or that index is damaged. */
+  /** Adds the index of a base to a map, unless the base has no index or that index is damaged. */
   private void addIndex(
-      UploadRequest request, StoredSnapshot base, boolean cached, List<SnapshotIndex> bases)
+      UploadRequest request,
+      StoredSnapshot base,
+      boolean cached,
+      Map<StoredSnapshot, SnapshotIndex> bases)
       throws IOException {
     if (base.isInline()) {
       return;
     }
     try {
-      bases.add(
+      bases.put(
+          base,
           cached
               ? indexes.get(request.jobRoot(), base, request.task())
               : StoredIndexes.read(store, request.jobRoot(), base, request.task()));

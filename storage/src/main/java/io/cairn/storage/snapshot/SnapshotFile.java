@@ -24,6 +24,11 @@ public record SnapshotFile(String name, UUID writer, long length, int crc32c, bo
   /** The version of a UUID that is derived from a name. The ids of state stores are random. */
   private static final int DERIVED_VERSION = 3;
 
+  /** The end of the name of a file with changes that a restore must replay. */
+  public static final String CHANGELOG = ".changes";
+
+  private static final String PART = ".part";
+
   /** Checks the name, because a restore uses it as a path. */
   public SnapshotFile {
     BlobPath.check(name);
@@ -39,7 +44,37 @@ public record SnapshotFile(String name, UUID writer, long length, int crc32c, bo
   public UUID contentId() {
     return writer.version() == DERIVED_VERSION
         ? writer
-        : UUID.nameUUIDFromBytes((writer + "/" + name).getBytes(StandardCharsets.UTF_8));
+        : UUID.nameUUIDFromBytes((writer + "/" + wholeName()).getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * Describes the first bytes of this immutable file, so that they can be uploaded ahead. A later
+   * upload of a longer part, or of the whole file, continues after them.
+   */
+  public SnapshotFile part(long partLength, int partCrc32c) {
+    return new SnapshotFile(name + PART, writer, partLength, partCrc32c, false);
+  }
+
+  boolean isPart() {
+    return !immutable && name.endsWith(PART);
+  }
+
+  /** Returns the name of the file of which this is a {@link #part}, or else its own name. */
+  public String wholeName() {
+    return isPart() ? name.substring(0, name.length() - PART.length()) : name;
+  }
+
+  /** Returns whether this is a file of a changelog. */
+  public boolean isChangelog() {
+    return name.endsWith(CHANGELOG);
+  }
+
+  /**
+   * Returns whether a list or an index with this file must be refused by the readers of version 1.
+   * They would ignore a changelog, and take old rows for the present ones.
+   */
+  boolean needsVersion2() {
+    return isChangelog() || isPart();
   }
 
   /** Describes the same immutable content under another name. */

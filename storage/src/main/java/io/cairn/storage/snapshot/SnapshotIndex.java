@@ -1,15 +1,13 @@
 package io.cairn.storage.snapshot;
 
 import io.cairn.storage.blob.BlobPath;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The index of a stored snapshot, which tells where the content of each of its files is. A file is
@@ -17,17 +15,36 @@ import java.util.TreeSet;
  * and indexes are stored in <i>segments</i>, which are large files in the blob store. A block may
  * be in the same segment as the index or in an older one.
  *
- * <p>The serialized form is wrapped in the envelope of {@link SealedBytes}, with the magic string
- * {@value #MAGIC}. It starts with a table of segment paths, followed by the list of files. Each
- * block is described by four numbers: the position of its segment in that table, its offset, its
- * length and its CRC32C.
+ * <p>The list of blocks grows with the state. The stored index of a snapshot with a changelog
+ * therefore leaves out the blocks that an earlier index lists, which is its <i>parent</i>. A parent
+ * has no parent itself. In memory, an index always has all blocks.
  */
-record SnapshotIndex(List<StoredFile> files) {
+record SnapshotIndex(List<StoredFile> files, @Nullable Parent parent) {
 
-  static final String MAGIC = "CRNINDX1";
+  /** An index that would list more blocks itself, 10 KiB of them, lists all and has no parent. */
+  private static final int MAX_OWN_BLOCKS = 512;
 
-  private static final int BLOCK_BYTES = 4 + 8 + 4 + 4;
-  private static final int MINIMUM_FILE_BYTES = SnapshotFileCodec.MINIMUM_BYTES + 4;
+  /** Where an index is stored. */
+  record Location(String segment, long offset, int length, int crc32c) {
+    Location {
+      BlobPath.check(segment);
+      if (offset < 0 || length < 1 || length > StoredSnapshot.MAX_INDEX_BYTES) {
+        throw new IllegalArgumentException(
+            "invalid index at offset " + offset + " of length " + length);
+      }
+    }
+
+    static Location of(StoredSnapshot snapshot) {
+      return new Location(
+          snapshot.segment(),
+          snapshot.indexOffset(),
+          snapshot.indexLength(),
+          snapshot.indexCrc32c());
+    }
+  }
+
+  /** The parent of an index, and the names of the files whose blocks only the parent lists. */
+  record Parent(Location location, Set<String> names) {}
 
   /**
    * A contiguous piece of a file, stored in a segment.
@@ -67,65 +84,55 @@ record SnapshotIndex(List<StoredFile> files) {
     }
   }
 
-  /** Returns the sorted paths of the segments that hold blocks of this snapshot. */
+  SnapshotIndex(List<StoredFile> files) {
+    this(files, null);
+  }
+
+  /** Returns the sorted paths of the segments that hold this snapshot's blocks or its parent. */
   TreeSet<String> segments() {
-    TreeSet<String> segments = new TreeSet<>();
+    Set<String> segments = new HashSet<>();
     files.forEach(file -> file.blocks().forEach(block -> segments.add(block.segment())));
-    return segments;
+    if (parent != null) {
+      segments.add(parent.location().segment());
+    }
+    return new TreeSet<>(segments);
+  }
+
+  boolean needsVersion2() {
+    return files.stream().anyMatch(stored -> stored.file().needsVersion2());
+  }
+
+  /**
+   * Returns this index with a parent, if that makes it much shorter. The parent is the index of the
+   * snapshot's base or the parent of that index, so the base keeps it from being deleted.
+   */
+  SnapshotIndex inheriting(SnapshotIndex base, Location ofBase) {
+    if (!needsVersion2()) {
+      return this;
+    }
+    Map<String, StoredFile> offered = new HashMap<>();
+    base.files.forEach(stored -> offered.put(stored.file().name(), stored));
+    if (base.parent != null) {
+      offered.keySet().retainAll(base.parent.names());
+    }
+    Set<String> names = new HashSet<>();
+    long inherited = 0;
+    long own = 0;
+    for (StoredFile stored : files) {
+      if (stored.equals(offered.get(stored.file().name()))) {
+        names.add(stored.file().name());
+        inherited += stored.blocks().size();
+      } else {
+        own += stored.blocks().size();
+      }
+    }
+    Location location = base.parent == null ? ofBase : base.parent.location();
+    return inherited > own && own <= MAX_OWN_BLOCKS
+        ? new SnapshotIndex(files, new Parent(location, names))
+        : this;
   }
 
   byte[] encode() {
-    List<String> segments = List.copyOf(segments());
-    return SealedBytes.seal(
-        MAGIC,
-        out -> {
-          out.writeInt(segments.size());
-          for (String segment : segments) {
-            out.writeUTF(segment);
-          }
-          out.writeInt(files.size());
-          for (StoredFile stored : files) {
-            SnapshotFileCodec.write(stored.file(), out);
-            writeBlocks(stored.blocks(), segments, out);
-          }
-        });
-  }
-
-  private static void writeBlocks(List<Block> blocks, List<String> segments, DataOutputStream out)
-      throws IOException {
-    out.writeInt(blocks.size());
-    for (Block block : blocks) {
-      out.writeInt(Collections.binarySearch(segments, block.segment()));
-      out.writeLong(block.offset());
-      out.writeInt(block.length());
-      out.writeInt(block.crc32c());
-    }
-  }
-
-  /** Decodes an index. The origin is used in error messages. */
-  static SnapshotIndex decode(byte[] bytes, SealedBytes.Origin origin)
-      throws CorruptSnapshotException {
-    return SealedBytes.unseal(MAGIC, bytes, origin, SnapshotIndex::read);
-  }
-
-  private static SnapshotIndex read(DataInputStream in) throws IOException {
-    int segmentCount = SealedBytes.readCount(in, Short.BYTES);
-    List<String> segments = new ArrayList<>(segmentCount);
-    for (int i = 0; i < segmentCount; i++) {
-      segments.add(in.readUTF());
-    }
-    int fileCount = SealedBytes.readCount(in, MINIMUM_FILE_BYTES);
-    List<StoredFile> files = new ArrayList<>(fileCount);
-    for (int i = 0; i < fileCount; i++) {
-      SnapshotFile file = SnapshotFileCodec.read(in);
-      int blockCount = SealedBytes.readCount(in, BLOCK_BYTES);
-      List<Block> blocks = new ArrayList<>(blockCount);
-      for (int b = 0; b < blockCount; b++) {
-        String segment = segments.get(in.readInt());
-        blocks.add(new Block(segment, in.readLong(), in.readInt(), in.readInt()));
-      }
-      files.add(new StoredFile(file, blocks));
-    }
-    return new SnapshotIndex(files);
+    return SnapshotIndexCodec.encode(this);
   }
 }

@@ -84,6 +84,10 @@ public final class SnapshotVerifier {
     Map<String, Long> ends = new HashMap<>();
     Map<String, Long> bytes = new HashMap<>();
     claim(ends, bytes, snapshot.segment(), snapshot.indexOffset(), snapshot.indexLength());
+    if (index.parent() != null) {
+      SnapshotIndex.Location parent = index.parent().location();
+      claim(ends, bytes, parent.segment(), parent.offset(), parent.length());
+    }
     int blocks = 0;
     for (SnapshotIndex.StoredFile file : index.files()) {
       blocks += file.blocks().size();

@@ -63,20 +63,36 @@ final class StoredIndexes {
 
   static SnapshotIndex read(BlobStore store, String jobRoot, StoredSnapshot snapshot, String task)
       throws IOException {
-    String path = jobRoot + "/" + snapshot.segment();
-    var origin = new SealedBytes.Origin(path, snapshot.indexOffset(), task);
-    byte[] bytes = new byte[snapshot.indexLength()];
-    try (BlobInput in = store.open(path)) {
-      in.readFully(snapshot.indexOffset(), bytes, 0, bytes.length);
+    SnapshotIndex.Location location = SnapshotIndex.Location.of(snapshot);
+    SnapshotIndexCodec.Decoded index = read(store, jobRoot, location, task);
+    SnapshotIndex.Location parent = index.parent();
+    return parent == null
+        ? index.own()
+        : index.with(
+            read(store, jobRoot, parent, task).own().files(), origin(jobRoot, location, task));
+  }
+
+  private static SnapshotIndexCodec.Decoded read(
+      BlobStore store, String jobRoot, SnapshotIndex.Location index, String task)
+      throws IOException {
+    SealedBytes.Origin origin = origin(jobRoot, index, task);
+    byte[] bytes = new byte[index.length()];
+    try (BlobInput in = store.open(origin.file())) {
+      in.readFully(index.offset(), bytes, 0, bytes.length);
     } catch (NoSuchFileException | EOFException e) {
       CorruptSnapshotException corrupt = origin.corrupt(0, "is missing or too short: " + e);
       corrupt.initCause(e);
       throw corrupt;
     }
     int crc = Crc32c.of(bytes);
-    if (crc != snapshot.indexCrc32c()) {
-      throw origin.corrupt(0, "index: " + Crc32c.mismatch(snapshot.indexCrc32c(), crc));
+    if (crc != index.crc32c()) {
+      throw origin.corrupt(0, "index: " + Crc32c.mismatch(index.crc32c(), crc));
     }
-    return SnapshotIndex.decode(bytes, origin);
+    return SnapshotIndexCodec.decode(bytes, origin);
+  }
+
+  private static SealedBytes.Origin origin(
+      String jobRoot, SnapshotIndex.Location index, String task) {
+    return new SealedBytes.Origin(jobRoot + "/" + index.segment(), index.offset(), task);
   }
 }

@@ -1,5 +1,6 @@
 package io.cairn.storage.state;
 
+import io.cairn.storage.state.compaction.CompactionPicker;
 import io.cairn.storage.state.compaction.CompactionThrottle;
 import io.cairn.storage.state.compaction.RunLimits;
 import java.nio.file.Path;
@@ -26,6 +27,13 @@ record DatabaseOptions(DBOptions db, ColumnFamilyOptions family, CompactionThrot
     ColumnFamilyOptions family = settings.resources().newFamilyOptions().setNumLevels(levels);
     limits.applyTo(family);
     return new DatabaseOptions(db, family, throttle);
+  }
+
+  /** Returns the options for a database that is closed again soon. */
+  static DatabaseOptions withoutCompaction(StateSettings settings) {
+    DatabaseOptions options = of(settings, CompactionPicker.LEVELS, new RunLimits(false, 0));
+    options.family().setDisableAutoCompactions(true);
+    return options;
   }
 
   /** Describes the column families of the given rows, or else those that the directory holds. */

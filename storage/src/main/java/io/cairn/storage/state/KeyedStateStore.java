@@ -49,7 +49,7 @@ public final class KeyedStateStore implements AutoCloseable {
   private final StateSettings settings;
   private final UUID writer = UUID.randomUUID();
   private final CurrentKey currentKey;
-  private final SstCatalog ssts;
+  private final Changelog changelog;
   private final InMemoryOperatorState operatorState;
   private final List<TimedRows> timed = new ArrayList<>();
   private final Map<String, SpanRows<?, ?>> spans = new TreeMap<>();
@@ -67,7 +67,8 @@ public final class KeyedStateStore implements AutoCloseable {
     this.currentKey = new CurrentKey(settings.range());
     this.tables = new TableStore(settings, this::existingDatabase, this::openDatabase);
     this.versions = new StateVersions(settings.range());
-    this.ssts = SstCatalog.open(directory, writer);
+    SstCatalog ssts = SstCatalog.open(directory, writer);
+    this.changelog = new Changelog(directory, settings.changelog(), ssts, writer);
     this.operatorState =
         InMemoryOperatorState.read(directory.resolve(LocalSnapshot.TASK_STATE_FILE));
     if (operatorState.rows().isPresent()) {
@@ -412,14 +413,15 @@ public final class KeyedStateStore implements AutoCloseable {
             ? Optional.empty()
             : database.smallRows(settings.smallStateBytes() - operatorState.bytes());
     byte[] sealed = rows.isPresent() ? operatorState.seal(rows.get()) : operatorState.seal();
-    BarrierCut cut = null;
+    KeyedFiles keyed = null;
     if (database != null && rows.isEmpty()) {
       Files.createDirectory(snapshotDirectory);
-      cut = database.cut();
-      // After the cut, the compactor frees the files that were replaced before it.
-      blocks.forEach(BlockRows::awaitReads);
+      // After a cut, the compactor frees the files that were replaced before it.
+      keyed = changelog.atBarrier(database, () -> blocks.forEach(BlockRows::awaitReads));
+    } else if (database != null) {
+      changelog.atSmallSnapshot(database);
     }
-    newestSnapshot = new PendingSnapshot(snapshotDirectory, sealed, cut, ssts, writer);
+    newestSnapshot = new PendingSnapshot(snapshotDirectory, sealed, keyed, writer);
     return newestSnapshot;
   }
 
@@ -444,6 +446,7 @@ public final class KeyedStateStore implements AutoCloseable {
     }
     blocks.forEach(BlockRows::close);
     tables.close();
+    changelog.close();
     if (database != null) {
       database.close();
     }

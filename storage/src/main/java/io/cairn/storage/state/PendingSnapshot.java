@@ -10,10 +10,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +28,7 @@ public final class PendingSnapshot {
 
   private final Path directory;
   private final byte[] operatorState;
-  private final @Nullable BarrierCut cut;
-  private final SstCatalog ssts;
+  private final @Nullable KeyedFiles keyed;
   private final UUID writer;
 
   // These fields are guarded by this object's lock.
@@ -39,23 +36,17 @@ public final class PendingSnapshot {
   private boolean cancelled;
   private boolean over;
 
-  PendingSnapshot(
-      Path directory,
-      byte[] operatorState,
-      @Nullable BarrierCut cut,
-      SstCatalog ssts,
-      UUID writer) {
+  PendingSnapshot(Path directory, byte[] operatorState, @Nullable KeyedFiles keyed, UUID writer) {
     this.directory = directory;
     this.operatorState = operatorState;
-    this.cut = cut;
-    this.ssts = ssts;
+    this.keyed = keyed;
     this.writer = writer;
   }
 
   /**
-   * Completes the snapshot. It waits until RocksDB has flushed the memtables, and hard-links the
-   * database's files into the snapshot directory. It then computes the checksums of the new files,
-   * and writes a list of all files in the snapshot.
+   * Completes the snapshot. If the barrier has flushed, it waits until that flush has ended. It
+   * hard-links the database's files into the snapshot directory. It then computes the checksums of
+   * the new files, and writes a list of all files in the snapshot.
    *
    * <p>The snapshot survives a power loss only after {@link LocalSnapshot#sync}. On any failure,
    * this method tries to delete the snapshot directory.
@@ -69,7 +60,7 @@ public final class PendingSnapshot {
     boolean made = false;
     boolean complete = false;
     try {
-      if (cut == null) {
+      if (keyed == null) {
         Files.createDirectory(directory);
       }
       made = true;
@@ -89,7 +80,7 @@ public final class PendingSnapshot {
    * of being written to disk. The caller is responsible for making such a snapshot durable.
    */
   public LocalSnapshot finishSmallInMemory() throws IOException {
-    if (cut != null || operatorState.length > LocalSnapshot.MAX_BYTES_IN_MEMORY) {
+    if (keyed != null || operatorState.length > LocalSnapshot.MAX_BYTES_IN_MEMORY) {
       return finish();
     }
     begin();
@@ -103,7 +94,7 @@ public final class PendingSnapshot {
    * {@code finish} has not been called yet, or if the snapshot has no RocksDB files.
    */
   public long flushNanos() {
-    return cut == null ? 0 : cut.flushNanos();
+    return keyed == null ? 0 : keyed.flushNanos();
   }
 
   /**
@@ -118,8 +109,8 @@ public final class PendingSnapshot {
       }
       notifyAll();
     }
-    if (cut != null) {
-      cut.cancel();
+    if (keyed != null) {
+      keyed.cancel();
     }
   }
 
@@ -139,15 +130,10 @@ public final class PendingSnapshot {
     checkNotCancelled();
     List<SnapshotFile> files = new ArrayList<>();
     List<SnapshotFile> ahead = new ArrayList<>();
-    if (cut != null) {
-      String database = KeyedStateStore.DATABASE_DIRECTORY;
-      Set<String> aheadNames =
-          cut.linkInto(directory.resolve(database)).stream()
-              .map(name -> database + "/" + name)
-              .collect(Collectors.toSet());
-      for (SnapshotFile file : ssts.describeAll(directory, aheadNames, this::checkNotCancelled)) {
-        (aheadNames.contains(file.name()) ? ahead : files).add(file);
-      }
+    if (keyed != null) {
+      KeyedFiles.Linked linked = keyed.linkInto(directory, this::checkNotCancelled);
+      files.addAll(linked.needed());
+      ahead.addAll(linked.ahead());
     }
     files.add(LocalSnapshot.write(directory, LocalSnapshot.TASK_STATE_FILE, writer, operatorState));
     if (!ahead.isEmpty()) {

@@ -47,11 +47,10 @@ final class StateDatabase implements AutoCloseable {
 
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
 
-  private static final String LIVE_BYTES = "rocksdb.live-sst-files-size";
-
   private final DatabaseOptions options;
   private final StateSettings settings;
   private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
+  private final ChangeRecorder recorder = new ChangeRecorder();
   private final RocksDB db;
   private final Path directory;
   private final StoredSchemas schemas;
@@ -95,6 +94,7 @@ final class StateDatabase implements AutoCloseable {
   /** Opens a database. If rows are given, the database must be new and is filled with them. */
   static StateDatabase open(Path directory, StateSettings settings, Optional<SmallRows> rows)
       throws IOException {
+    ChangelogReplay.apply(directory, settings);
     boolean large = Compactor.isNeeded(SstFile.bytesIn(directory), settings.compaction());
     RunLimits usual = new RunLimits(large, 0);
     StateDatabase database = openWith(usual, directory, settings, rows);
@@ -138,10 +138,8 @@ final class StateDatabase implements AutoCloseable {
   /** Opens a database without any compactions, for callers that will close it again soon. */
   static StateDatabase openWithoutCompaction(Path directory, StateSettings settings)
       throws IOException {
-    DatabaseOptions options =
-        DatabaseOptions.of(settings, CompactionPicker.LEVELS, new RunLimits(false, 0));
-    options.family().setDisableAutoCompactions(true);
-    return open(directory, settings, options, Optional.empty());
+    ChangelogReplay.apply(directory, settings);
+    return open(directory, settings, DatabaseOptions.withoutCompaction(settings), Optional.empty());
   }
 
   private static StateDatabase open(
@@ -187,7 +185,8 @@ final class StateDatabase implements AutoCloseable {
   private void beforeFlush() {
     try {
       if (compactor == null
-          && Compactor.isNeeded(db.getAggregatedLongProperty(LIVE_BYTES), settings.compaction())) {
+          && Compactor.isNeeded(
+              db.getAggregatedLongProperty(DatabaseMetrics.LIVE_BYTES), settings.compaction())) {
         setLimits(limits.forCompactor());
         startCompactor(/* restored= */ false);
       }
@@ -243,7 +242,8 @@ final class StateDatabase implements AutoCloseable {
     try {
       StateFamily family = families.get(name);
       if (family == null) {
-        family = new StateFamily(db, handle(name), writeOptions, pressure, rowCacheBudget);
+        family =
+            new StateFamily(db, handle(name), writeOptions, pressure, rowCacheBudget, recorder);
         families.put(name, family);
       }
       return family;
@@ -266,6 +266,7 @@ final class StateDatabase implements AutoCloseable {
         // A state without rows may have a schema but no column family.
         return schemas.forget(name);
       }
+      recorder.giveUp();
       db.dropColumnFamily(dropped);
       if (compactor != null) {
         compactor.remove(name);
@@ -290,7 +291,7 @@ final class StateDatabase implements AutoCloseable {
     }
     try {
       StateFamily family =
-          new StateFamily(db, handle(name), writeOptions, pressure, rowCacheBudget);
+          new StateFamily(db, handle(name), writeOptions, pressure, rowCacheBudget, recorder);
       reader.accept(family);
       family.close();
     } catch (RocksDBException e) {
@@ -373,7 +374,7 @@ final class StateDatabase implements AutoCloseable {
 
   long writeBufferBytes() {
     try {
-      return db.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables");
+      return db.getAggregatedLongProperty(DatabaseMetrics.MEMTABLE_BYTES);
     } catch (RocksDBException e) {
       throw new StateAccessException("cannot measure write buffers", e);
     }
@@ -384,24 +385,17 @@ final class StateDatabase implements AutoCloseable {
   }
 
   StateMetrics metrics() {
-    try {
-      // RocksDB counts only the compactions that it has chosen itself.
-      long pendingBytes = db.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes");
-      long running = db.getLongProperty("rocksdb.num-running-compactions");
-      if (compactor != null) {
-        Compactor.Load load = compactor.load();
-        pendingBytes += load.inputBytes();
-        running += load.compactions();
-      }
-      if (purge != null && purge.isRunning()) {
-        pendingBytes += purge.inputBytes();
-        running++;
-      }
-      long fileBytes = db.getAggregatedLongProperty(LIVE_BYTES);
-      return new StateMetrics(fileBytes, writeBufferBytes(), pendingBytes, running);
-    } catch (RocksDBException e) {
-      return StateMetrics.NONE; // A task must not fail because of its metrics.
-    }
+    return DatabaseMetrics.of(db, compactor, purge);
+  }
+
+  ChangeRecorder recorder() {
+    return recorder;
+  }
+
+  /** Passes all buffered writes to RocksDB, and returns the number of writes that it has had. */
+  long sequence() {
+    families.values().forEach(StateFamily::flush);
+    return db.getLatestSequenceNumber();
   }
 
   /** Flushes all memtables to files. */
@@ -416,6 +410,7 @@ final class StateDatabase implements AutoCloseable {
         return handle;
       }
     }
+    recorder.giveUp();
     ColumnFamilyHandle created =
         db.createColumnFamily(new ColumnFamilyDescriptor(bytes, options.family()));
     handles.add(created);
@@ -485,6 +480,7 @@ final class StateDatabase implements AutoCloseable {
       db.cancelAllBackgroundWork(false);
       handles.forEach(purge::awaitEnd);
     }
+    recorder.giveUp();
     pressure.close();
     memtables.close();
     families.values().forEach(StateFamily::close);

@@ -44,6 +44,8 @@ final class StateFamily {
   private final ColumnFamilyHandle handle;
   private final WriteOptions writeOptions;
   private final WritePressure pressure;
+  private final ChangeRecorder recorder;
+  private final int id;
   private final WriteBuffer pending;
   private final RowCache cache;
   private final EncodedKey encoded = new EncodedKey();
@@ -63,12 +65,15 @@ final class StateFamily {
       ColumnFamilyHandle handle,
       WriteOptions writeOptions,
       WritePressure pressure,
-      AtomicLong cacheBudget) {
+      AtomicLong cacheBudget,
+      ChangeRecorder recorder) {
     this.pressure = pressure;
     this.db = db;
     this.handle = handle;
     this.writeOptions = writeOptions;
-    this.pending = new WriteBuffer(handle.getID());
+    this.recorder = recorder;
+    this.id = handle.getID();
+    this.pending = new WriteBuffer(id);
     this.cache = new RowCache(this::writeUncached, cacheBudget, MAX_DIRTY_ROWS);
     this.cacheBudget = cacheBudget;
   }
@@ -132,9 +137,24 @@ final class StateFamily {
             db.merge(handle, writeOptions, bytes, key, keyLength, bytes, value, valueLength);
         case DELETION -> db.delete(handle, writeOptions, bytes, key, keyLength);
       }
+      recorder.wrote(
+          logged(kind),
+          id,
+          ByteBuffer.wrap(bytes, key, keyLength),
+          kind == WriteBuffer.Kind.DELETION
+              ? ByteBuffer.allocate(0)
+              : ByteBuffer.wrap(bytes, value, valueLength));
     } catch (RocksDBException e) {
       throw failed("write", e);
     }
+  }
+
+  private static ChangelogFile.Kind logged(WriteBuffer.Kind kind) {
+    return switch (kind) {
+      case VALUE -> ChangelogFile.Kind.VALUE;
+      case MERGE -> ChangelogFile.Kind.APPEND;
+      case DELETION -> ChangelogFile.Kind.DELETION;
+    };
   }
 
   /** Reads the row whose key is the first {@code length} bytes of an array, without the cache. */
@@ -175,6 +195,8 @@ final class StateFamily {
     try {
       pressure.writing(1, from.length + until.length);
       db.deleteRange(handle, writeOptions, from, until);
+      recorder.wrote(
+          ChangelogFile.Kind.RANGE_DELETION, id, ByteBuffer.wrap(from), ByteBuffer.wrap(until));
     } catch (RocksDBException e) {
       throw failed("delete", e);
     }
@@ -221,6 +243,7 @@ final class StateFamily {
     try (WriteBatch batch = new WriteBatch(bytes)) {
       pressure.writing(pending.count(), bytes.length);
       db.write(writeOptions, batch);
+      recorder.wrote(bytes, pending.count());
       pending.clear();
     } catch (RocksDBException e) {
       throw failed("write", e);

@@ -75,6 +75,7 @@ public final class StateInspector implements AutoCloseable {
   public static StateInspector open(Path directory) throws IOException {
     RocksLibrary.load();
     SmallRows.toFiles(directory);
+    ChangelogReplay.apply(StateRescale.database(directory));
     String path = directory.resolve(KeyedStateStore.DATABASE_DIRECTORY).toString();
     DBOptions options = new DBOptions();
     try (Options listing = new Options();

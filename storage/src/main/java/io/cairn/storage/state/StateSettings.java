@@ -3,6 +3,7 @@ package io.cairn.storage.state;
 import io.cairn.api.KeyGroupRange;
 import io.cairn.storage.state.compaction.CompactionSettings;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings for opening a {@link KeyedStateStore}.
@@ -17,13 +18,16 @@ import java.util.Objects;
  * @param pacedFileBytes the size of the files that the compactions of a large state write, or 0 to
  *     leave all compactions to RocksDB. It is also the unit in which these compactions are paced,
  *     so that they do not hold up a checkpoint. Release 0.3.0 can open the state only if this is 0.
+ * @param changelog the limits of the changelog, or null if every barrier is to flush. Release 0.6.0
+ *     can read the snapshots only if this is null.
  */
 public record StateSettings(
     StateResources resources,
     int keyGroups,
     KeyGroupRange range,
     int smallStateBytes,
-    long pacedFileBytes) {
+    long pacedFileBytes,
+    @Nullable ChangelogSettings changelog) {
 
   /** The smallest size of paced files. A file must hold several of RocksDB's blocks. */
   public static final long MIN_PACED_FILE_BYTES = 16 << 10;
@@ -46,7 +50,7 @@ public record StateSettings(
   /** Creates settings with paced compactions. */
   public StateSettings(
       StateResources resources, int keyGroups, KeyGroupRange range, int smallStateBytes) {
-    this(resources, keyGroups, range, smallStateBytes, CompactionSettings.TARGET_FILE_BYTES);
+    this(resources, keyGroups, range, smallStateBytes, CompactionSettings.TARGET_FILE_BYTES, null);
   }
 
   /** Creates settings with paced compactions and the default size limit for a small state. */
@@ -63,17 +67,23 @@ public record StateSettings(
 
   /** Returns the settings for a task of the same operator that owns other key groups. */
   StateSettings withRange(KeyGroupRange other) {
-    return new StateSettings(resources, keyGroups, other, smallStateBytes, pacedFileBytes);
+    return new StateSettings(
+        resources, keyGroups, other, smallStateBytes, pacedFileBytes, changelog);
   }
 
   /** Returns a copy with a different size limit for a small state. */
   public StateSettings withSmallStateBytes(int bytes) {
-    return new StateSettings(resources, keyGroups, range, bytes, pacedFileBytes);
+    return new StateSettings(resources, keyGroups, range, bytes, pacedFileBytes, changelog);
   }
 
   /** Returns a copy with a different {@link #pacedFileBytes}. */
   public StateSettings withPacedFileBytes(long bytes) {
-    return new StateSettings(resources, keyGroups, range, smallStateBytes, bytes);
+    return new StateSettings(resources, keyGroups, range, smallStateBytes, bytes, changelog);
+  }
+
+  /** Returns a copy whose store keeps a changelog whenever that pays. */
+  public StateSettings withChangelog(ChangelogSettings limits) {
+    return new StateSettings(resources, keyGroups, range, smallStateBytes, pacedFileBytes, limits);
   }
 
   /** Returns the size of the files that compactions write, whether or not they are paced. */

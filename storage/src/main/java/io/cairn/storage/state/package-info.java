@@ -6,6 +6,9 @@
  * lists of files. It must not depend on the code that runs tasks, manages jobs or coordinates
  * checkpoints. Begin reading at {@link io.cairn.storage.state.KeyedStateStore}.
  *
+ * <p>A snapshot either flushes RocksDB, or adds the recent writes to an earlier flush. {@link
+ * io.cairn.storage.state.Changelog} explains when and how.
+ *
  * <p>A call into RocksDB costs more than all other work for a record. Changes therefore wait in
  * these layers, which a snapshot flushes from the top down. {@code ObjectCache} and {@code
  * KeyGroupQueue} belong to the runner of Flink jobs.

@@ -29,15 +29,15 @@ class NewerFilesTest {
 
   @Test
   void anIndex() {
-    byte[] newer = SealedBytes.seal("CRNINDX2", out -> out.writeInt(0));
-    assertNewer("CRNINDX2", () -> SnapshotIndex.decode(newer, ORIGIN));
+    byte[] newer = SealedBytes.seal("CRNINDX3", out -> out.writeInt(0));
+    assertNewer("CRNINDX3", () -> SnapshotIndexCodec.decode(newer, ORIGIN));
   }
 
   @Test
   void aListOfFiles() throws IOException {
-    byte[] newer = SealedBytes.seal("CRNLIST2", out -> out.writeInt(0));
+    byte[] newer = SealedBytes.seal("CRNLIST3", out -> out.writeInt(0));
     Files.write(directory.resolve(LocalSnapshot.LIST_FILE), newer);
-    assertNewer("CRNLIST2", () -> LocalSnapshot.readList(directory));
+    assertNewer("CRNLIST3", () -> LocalSnapshot.readList(directory));
   }
 
   @Test
@@ -55,10 +55,10 @@ class NewerFilesTest {
 
   @Test
   void oneThatIsNotWholeIsDamaged() {
-    byte[] damaged = SealedBytes.seal("CRNINDX2", out -> out.writeInt(0));
+    byte[] damaged = SealedBytes.seal("CRNINDX3", out -> out.writeInt(0));
     damaged[damaged.length - 1] ^= 1;
     IOException refused =
-        assertThrows(IOException.class, () -> SnapshotIndex.decode(damaged, ORIGIN));
+        assertThrows(IOException.class, () -> SnapshotIndexCodec.decode(damaged, ORIGIN));
     assertFalse(String.valueOf(refused.getMessage()).contains("newer"), refused.getMessage());
   }
 }

@@ -25,8 +25,8 @@ final class SnapshotFormatsFuzzTest {
   @FuzzTest(maxDuration = "2m")
   void anIndexIsReadOrCorrupt(byte[] body) throws IOException {
     try {
-      SnapshotIndex read = SnapshotIndex.decode(sealed(SnapshotIndex.MAGIC, body), ORIGIN);
-      assertEquals(read, SnapshotIndex.decode(read.encode(), ORIGIN));
+      SnapshotIndex read = SnapshotIndexCodec.decode(sealed("CRNINDX1", body), ORIGIN).own();
+      assertEquals(read, SnapshotIndexCodec.decode(read.encode(), ORIGIN).own());
     } catch (CorruptSnapshotException corrupt) {
       assertTrue(corrupt.getMessage().contains("f"), corrupt::getMessage);
     }

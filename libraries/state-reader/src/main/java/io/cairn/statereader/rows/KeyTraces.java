@@ -2,7 +2,9 @@ package io.cairn.statereader.rows;
 
 import io.cairn.storage.snapshot.Bytes;
 import io.cairn.storage.snapshot.LocalSnapshot;
+import io.cairn.storage.snapshot.SnapshotFile;
 import io.cairn.storage.snapshot.SnapshotReader;
+import io.cairn.storage.state.ChangelogFile;
 import io.cairn.storage.state.KeyGroups;
 import io.cairn.storage.state.TaskStateFile;
 import java.io.IOException;
@@ -38,6 +40,17 @@ public record KeyTraces(int group, Bytes key) {
       return areIn(new SstTable(file), wanted);
     }
     byte[] content = file.open().read(0, file.length());
+    if (name.endsWith(SnapshotFile.CHANGELOG)) {
+      boolean[] found = {false};
+      ChangelogFile.read(
+          name,
+          content,
+          (kind, family, row, value) ->
+              found[0] |=
+                  isRow(row, 0, wanted)
+                      || (kind == ChangelogFile.Kind.RANGE_DELETION && isRow(value, 0, wanted)));
+      return found[0];
+    }
     if (name.equals(LocalSnapshot.TASK_STATE_FILE)) {
       return TaskStateFile.parse(content, "").families().values().stream()
           .flatMap(rows -> rows.stream())

@@ -70,8 +70,11 @@ final class Manifest {
 
   private Manifest() {}
 
-  /** Returns the live files by the name of their column family. */
-  static Map<String, List<LiveFile>> read(SnapshotReader.StoredFile file) throws IOException {
+  /** A column family, with the id by which write batches name it. */
+  record Family(int id, List<LiveFile> files) {}
+
+  /** Returns the column families by name. */
+  static Map<String, Family> read(SnapshotReader.StoredFile file) throws IOException {
     Manifest manifest = new Manifest();
     SnapshotReader.Input input = file.open();
     ByteArrayOutputStream record = new ByteArrayOutputStream();
@@ -91,9 +94,9 @@ final class Manifest {
         }
       }
     }
-    Map<String, List<LiveFile>> live = new TreeMap<>();
+    Map<String, Family> live = new TreeMap<>();
     manifest.names.forEach(
-        (id, name) -> live.put(name, List.copyOf(manifest.filesOf(id).values())));
+        (id, name) -> live.put(name, new Family(id, List.copyOf(manifest.filesOf(id).values()))));
     return live;
   }
 

@@ -6,12 +6,15 @@ import io.cairn.storage.snapshot.CorruptSnapshotException;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.snapshot.SnapshotReader;
 import io.cairn.storage.snapshot.StoredSnapshot;
+import io.cairn.storage.state.ChangelogFile;
 import io.cairn.storage.state.SchemaRows;
 import io.cairn.storage.state.TaskStateFile;
 import java.io.IOException;
+import java.lang.ref.SoftReference;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -34,14 +37,19 @@ public final class StoredRows {
 
   private final String task;
   private final Map<String, SnapshotReader.StoredFile> files;
-  private final Map<String, List<Manifest.LiveFile>> live;
+  private final Map<String, Manifest.Family> live;
+  private final List<String> changelog;
   private final Map<String, List<Map.Entry<Bytes, Bytes>>> small;
+
+  /** The changelog by family id. A reader of many tasks may have no room for all changelogs. */
+  private SoftReference<Map<Integer, FamilyChanges>> changes = new SoftReference<>(null);
 
   /** Opens the snapshot of the task with the given name. */
   public StoredRows(SnapshotReader reader, String task, StoredSnapshot snapshot)
       throws IOException {
     this.task = task;
     this.files = reader.files(task, snapshot);
+    this.changelog = ChangelogFile.inOrder(files.keySet());
     if (files.containsKey(DATABASE + "CURRENT")) {
       String manifest = new String(whole(DATABASE + "CURRENT"), StandardCharsets.UTF_8).strip();
       this.live = Manifest.read(file(DATABASE + manifest));
@@ -75,8 +83,13 @@ public final class StoredRows {
    */
   public long storedBytes(String family) throws IOException {
     long bytes = 0;
-    for (Manifest.LiveFile one : live.getOrDefault(family, List.of())) {
-      bytes += sst(one).length();
+    Manifest.Family stored = live.get(family);
+    if (stored != null) {
+      for (Manifest.LiveFile one : stored.files()) {
+        bytes += sst(one).length();
+      }
+      FamilyChanges changed = changes().get(stored.id());
+      bytes += changed == null ? 0 : changed.bytes();
     }
     for (Map.Entry<Bytes, Bytes> row : small.getOrDefault(family, List.of())) {
       bytes += row.getKey().length() + row.getValue().length();
@@ -87,9 +100,14 @@ public final class StoredRows {
   /** Returns the files that hold rows, by their level. Compactions replace low levels soonest. */
   public SortedMap<Integer, List<SnapshotReader.StoredFile>> filesByLevel() throws IOException {
     SortedMap<Integer, List<SnapshotReader.StoredFile>> levels = new TreeMap<>();
-    levels.put(-1, List.of(file(LocalSnapshot.TASK_STATE_FILE)));
-    for (List<Manifest.LiveFile> family : live.values()) {
-      for (Manifest.LiveFile one : family) {
+    List<SnapshotReader.StoredFile> newest = new ArrayList<>();
+    newest.add(file(LocalSnapshot.TASK_STATE_FILE));
+    for (String name : changelog) {
+      newest.add(file(name));
+    }
+    levels.put(-1, newest);
+    for (Manifest.Family family : live.values()) {
+      for (Manifest.LiveFile one : family.files()) {
         levels.computeIfAbsent(one.level(), level -> new ArrayList<>()).add(sst(one));
       }
     }
@@ -105,13 +123,34 @@ public final class StoredRows {
    */
   public RowCursor.Seekable rows(String family, byte[] from, byte[] until, int maxValueBytes)
       throws IOException {
-    List<Manifest.LiveFile> ssts = live.get(family);
+    Manifest.Family stored = live.get(family);
     RowCursor.Seekable rows =
-        ssts == null
+        stored == null
             ? new Listed(small.getOrDefault(family, List.of()), until)
-            : new MergedRuns(ssts, one -> new SstTable(sst(one)), until, maxValueBytes);
+            : new MergedRuns(stored.files(), one -> new SstTable(sst(one)), until, maxValueBytes);
+    FamilyChanges changed = stored == null ? null : changes().get(stored.id());
+    if (changed != null) {
+      rows = changed.over(rows, until, maxValueBytes);
+    }
     rows.skipTo(from);
     return rows;
+  }
+
+  private Map<Integer, FamilyChanges> changes() throws IOException {
+    Map<Integer, FamilyChanges> known = changes.get();
+    if (known != null) {
+      return known;
+    }
+    Map<Integer, FamilyChanges> read = new HashMap<>();
+    for (String name : changelog) {
+      ChangelogFile.read(
+          name,
+          whole(name),
+          (kind, family, key, value) ->
+              read.computeIfAbsent(family, id -> new FamilyChanges()).apply(kind, key, value));
+    }
+    changes = new SoftReference<>(read);
+    return read;
   }
 
   /** Returns whether any file of the snapshot has a trace of a key. */
