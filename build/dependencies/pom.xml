@@ -36,7 +36,7 @@
     <guava.version>33.8.0-jre</guava.version>
     <hadoop.version>3.5.0</hadoop.version>
     <!-- Later versions of s3-transfer-manager and sts do not resolve. -->
-    <awssdk.version>2.59.7</awssdk.version>
+    <awssdk.version>2.59.16</awssdk.version>
     <jackson.version>2.22.4</jackson.version>
     <!-- That of 2.22.4 does not resolve. -->
     <jackson-avro.version>2.22.1</jackson-avro.version>
@@ -56,7 +56,7 @@
     <mariadb.version>3.5.11</mariadb.version>
     <micrometer.version>1.15.12</micrometer.version>
     <!-- netty-all of 4.1.142 does not resolve. -->
-    <netty.version>4.1.141.Final</netty.version>
+    <netty.version>4.1.142.Final</netty.version>
     <pcollections.version>4.0.2</pcollections.version>
     <parquet.version>1.16.0</parquet.version>
     <picocli.version>4.7.7</picocli.version>
@@ -186,13 +186,13 @@
         <!-- Of Hadoop and Parquet both. -->
         <groupId>org.xerial.snappy</groupId>
         <artifactId>snappy-java</artifactId>
-        <version>1.1.10.12</version>
+        <version>1.1.10.13</version>
       </dependency>
       <dependency>
         <!-- Of Hadoop and Parquet both. -->
         <groupId>com.github.luben</groupId>
         <artifactId>zstd-jni</artifactId>
-        <version>1.5.7-28</version>
+        <version>1.5.7-29</version>
       </dependency>
       <dependency>
         <!-- What Parquet reads LZ4 with. -->
