@@ -41,6 +41,15 @@ final class Ailments {
   /** The coordinators that have tried to hand over because they were sick. */
   final Set<String> abdicated = new TreeSet<>();
 
+  /** How many descriptors each job leaks in a second, on each agent on which it runs. */
+  final Map<Long, Long> leaks = new TreeMap<>();
+
+  /** Whether a supervisor starts an agent that has exited. */
+  boolean supervised = true;
+
+  /** The agents that have exited by their own choice and are not back, with their pools. */
+  final Map<String, String> exited = new TreeMap<>();
+
   Ailments(World world) {
     this.world = world;
   }

@@ -46,6 +46,9 @@ final class Cluster {
   private final Map<String, Uploads.Index> indexes = new HashMap<>();
   private int wiresMade;
 
+  /** The setting of the coordinators. It may be changed only before the cluster starts. */
+  boolean selfHealing = true;
+
   Cluster(World world, int coordinatorCount, Drill.Plan drill, Often often) {
     this.world = world;
     this.often = often;

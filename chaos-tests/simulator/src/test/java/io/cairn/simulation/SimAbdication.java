@@ -1,5 +1,7 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.leader.agents.AgentLiveness;
+import io.cairn.coordinator.leader.sickness.HealthBoard;
 import io.cairn.coordinator.sickness.Abdication;
 import io.cairn.coordinator.sickness.Evidence;
 import io.cairn.coordinator.sickness.Judgement;
@@ -13,20 +15,25 @@ final class SimAbdication {
   private final Cluster cluster;
   private final World world;
   private final SimProbes probes;
-  private final Abdication abdication = new Abdication();
+  private final Abdication abdication;
+  private final HealthBoard board;
 
-  SimAbdication(SimCoordinator self, Cluster cluster) {
+  SimAbdication(SimCoordinator self, Cluster cluster, HealthBoard board, AgentLiveness liveness) {
+    this.board = board;
+    this.abdication = new Abdication(liveness::unreachedPercent);
     this.self = self;
     this.cluster = cluster;
     this.world = cluster.world();
     this.probes = new SimProbes(self.id, cluster, self.life());
-    if (cluster.setup().isGray()) {
+    if (cluster.setup().isGray() && cluster.selfHealing) {
       world.after(1, self.life(), this::look);
     }
   }
 
   private void look() {
     world.after(500 * World.MILLI, self.life(), this::look);
+    board.seekSuccessor(
+        probes.evidence().probes().values().stream().anyMatch(one -> one.troubleMillis() > 0));
     List<Evidence.Member> followers =
         cluster.coordinators().stream()
             .filter(

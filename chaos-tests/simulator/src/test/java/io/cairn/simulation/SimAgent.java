@@ -2,6 +2,7 @@ package io.cairn.simulation;
 
 import io.cairn.agent.app.HostedJobs;
 import io.cairn.agent.app.PeerGrace;
+import io.cairn.agent.app.SimulatedProcess;
 import io.cairn.agent.session.ProbeReports;
 import io.cairn.agent.session.Report;
 import io.cairn.agent.session.SessionClient;
@@ -15,11 +16,13 @@ import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.FailedLink;
 import io.cairn.protocol.v1.Follow;
+import io.cairn.protocol.v1.HeartbeatReply;
 import io.cairn.protocol.v1.HostedAttempt;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.Member;
 import io.cairn.protocol.v1.OwnProbes;
 import io.cairn.protocol.v1.ProbedPeer;
+import io.cairn.protocol.v1.ProcessEnd;
 import io.cairn.protocol.v1.Refused;
 import io.cairn.protocol.v1.TaskPlace;
 import io.cairn.protocol.v1.UploadProgress;
@@ -37,7 +40,7 @@ final class SimAgent {
 
   final String id;
   private final String zone;
-  private final String pool;
+  final String pool;
   final int slots;
   private final Cluster cluster;
   private final World world;
@@ -47,6 +50,7 @@ final class SimAgent {
   private Running running;
   private int starts;
   private String clusterId = "";
+  private ProcessEnd previousEnd;
 
   private final class Running implements SessionListener {
     private final SessionClient session;
@@ -62,6 +66,10 @@ final class SimAgent {
     private final Set<CheckpointComplete> confirmed = new HashSet<>();
     private final SimProbes probes = new SimProbes(id, cluster, life);
     private List<ProbedPeer> peers = List.of();
+    private final SimulatedProcess process =
+        new SimulatedProcess(() -> world.micros() / World.MILLI, this::exit);
+    private List<String> unreachable = List.of();
+    private long incarnation;
     private long term;
     private boolean terminated;
     private boolean leaving;
@@ -80,6 +88,12 @@ final class SimAgent {
               .setSlots(slots)
               .setFormatLevel(FormatLevel.NEWEST)
               .build();
+      if (previousEnd != null) {
+        hello = hello.toBuilder().setPreviousEnd(previousEnd).build();
+      }
+      if (cluster.setup().isGray()) {
+        world.after(1_000 * World.MILLI, life, this::look);
+      }
       this.store = cluster.store(id, life, () -> crash("in store"));
       this.uploads = new Uploads(SimAgent.this, store);
       this.jobs = new HostedJobs(this::host, view -> {});
@@ -90,6 +104,44 @@ final class SimAgent {
               SimThread.one(world, life),
               () -> world.nanos(ofThisRun),
               this);
+    }
+
+    private void look() {
+      world.after(1_000 * World.MILLI, life, this::look);
+      cluster
+          .ailments()
+          .leaks
+          .forEach(
+              (job, rate) ->
+                  process.leak(attempts(job).stream().anyMatch(SimAttempt::isRunning) ? rate : 0));
+      process.look(jobs.hosted(), cluster.ailments().supervised);
+    }
+
+    private void exit(ProcessEnd.Builder end) {
+      previousEnd = end == null ? null : end.setIncarnation(incarnation).build();
+      world.after(
+          1,
+          life,
+          () -> {
+            Violation.unless(
+                !cluster.ailments().exited.containsValue(pool),
+                "%s exits while another agent of its pool is not back: %s",
+                id,
+                cluster.ailments().exited);
+            cluster.ailments().exited.put(id, pool);
+            world.count("healing: an agent exits for " + (end == null ? "a leak" : "a task"));
+            crash("by its own choice");
+          });
+    }
+
+    @Override
+    public void healthOrders(HeartbeatReply reply) {
+      process.answered(reply.getExit());
+      unreachable =
+          reply.getProbedCoordinatorsList().stream()
+              .map(Member::getId)
+              .filter(other -> cluster.network().isCut(id, other))
+              .toList();
     }
 
     private List<HostedJobs.Host> host(Deploy deploy) {
@@ -113,6 +165,8 @@ final class SimAgent {
     public void welcomed(Welcome welcome, String coordinator) {
       hear(welcome.getTerm());
       clusterId = welcome.getClusterId();
+      incarnation = welcome.getIncarnation();
+      cluster.ailments().exited.remove(id);
       grace.lease(welcome.getLeaseMillis());
       world.count("agent welcomed");
       world.trace(
@@ -215,8 +269,12 @@ final class SimAgent {
     @Override
     public OwnProbes probes() {
       Evidence.Member own = probes.evidence();
-      return ProbeReports.of(
-          own.probe(Symptom.DISK), own.probe(Symptom.STORE), own.probe(Symptom.THREADS));
+      OwnProbes.Builder report =
+          ProbeReports.of(
+              own.probe(Symptom.DISK), own.probe(Symptom.STORE), own.probe(Symptom.THREADS))
+              .toBuilder();
+      process.addTo(report);
+      return report.addAllUnreachableCoordinators(unreachable).build();
     }
 
     @Override
@@ -353,6 +411,10 @@ final class SimAgent {
   /** How long an attempt whose peer is gone leaves it to the coordinators to find out. */
   long graceMillis() {
     return running.grace.millis();
+  }
+
+  SimulatedProcess process() {
+    return running.process;
   }
 
   SimDisk disk() {

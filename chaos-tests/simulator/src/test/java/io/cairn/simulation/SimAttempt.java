@@ -396,7 +396,8 @@ final class SimAttempt implements HostedJobs.Host {
   }
 
   void snapshot(int task, long checkpoint, Position.State state) {
-    if (cluster.ailments().has(agent.id, Ailments.Ailment.BAD_MACHINE)) {
+    if (cluster.ailments().has(agent.id, Ailments.Ailment.BAD_MACHINE)
+        || agent.process().isExhausted()) {
       trace = "java.io.FileNotFoundException";
       later(0, this::breakDown);
       return;

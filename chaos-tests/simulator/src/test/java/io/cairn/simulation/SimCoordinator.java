@@ -58,6 +58,7 @@ final class SimCoordinator {
     private final Map<Long, SimulatedReplica.Appended> waiting = new TreeMap<>();
     private final RaftDisk disk;
     private final LiveProgress progress = new LiveProgress(this::nanos);
+    private final AgentLiveness liveness = new AgentLiveness(this::nanos);
     private final LossCheck losses = new LossCheck(cluster, this::nanos);
     private final TakeoverCheck takeovers = new TakeoverCheck(cluster, progress.copies());
     private long electedIn;
@@ -88,7 +89,7 @@ final class SimCoordinator {
               new SimGroup(raft, replica, answers, life, world),
               replica.members(),
               member -> CompletableFuture.completedFuture(cluster.mayVote(id, member.id())));
-      AgentLiveness liveness = new AgentLiveness(this::nanos);
+
       long shortest = cluster.setup().shortestLeaseMillis();
       this.leader =
           new LeaderLoop(
@@ -96,9 +97,9 @@ final class SimCoordinator {
               cluster.store(id, life, () -> crash("in the store")),
               new StoreThreads(store(), store(), store()),
               liveness,
-              new LeaderSettings(LEASE_MILLIS, LEASE_MILLIS, shortest),
+              new LeaderSettings(LEASE_MILLIS, LEASE_MILLIS, shortest, cluster.selfHealing),
               this::nanos);
-      leader.publishOn(progress.copies());
+      leader.publishOn(progress.copies(), progress.health());
       if (cluster.setup().isGray()) {
         leader.ask(progress);
       }
@@ -356,7 +357,7 @@ final class SimCoordinator {
     life = World.Life.of(() -> crash("at a failpoint"));
     running = new Running(life);
     running.start();
-    abdication = new SimAbdication(this, cluster);
+    abdication = new SimAbdication(this, cluster, running.progress.health(), running.liveness);
     world.trace(id, "starts; its log ends at %d", disk.last());
   }
 

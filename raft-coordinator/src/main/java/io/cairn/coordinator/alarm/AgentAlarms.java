@@ -11,6 +11,7 @@ import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.AttemptState;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.rules.agents.KillRules;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.RuleLevel;
 import java.util.ArrayList;
@@ -61,7 +62,9 @@ public final class AgentAlarms {
    */
   public static List<ReplicaInfo.AgentTrouble> troubles(LiveProgress live, ClusterState state) {
     Map<AgentId, AgentKills.Recent> last = new LinkedHashMap<>();
-    live.kills().in(state).forEach(recent -> last.put(recent.kill().process().agent(), recent));
+    live.kills().in(state).stream()
+        .filter(recent -> KillRules.isGone(state, recent.kill().process()))
+        .forEach(recent -> last.put(recent.kill().process().agent(), recent));
     List<ReplicaInfo.AgentTrouble> all = new ArrayList<>();
     for (AgentKills.Recent recent : last.values().stream().limit(MOST).toList()) {
       AgentKill kill = recent.kill();
@@ -74,7 +77,8 @@ public final class AgentAlarms {
               kill.why(),
               jobs));
     }
-    for (Finding finding : live.findings()) {
+    for (Finding finding :
+        live.health().diagnosis().findings().values().stream().flatMap(List::stream).toList()) {
       AgentState agent = state.agent(new AgentId(finding.member()));
       boolean full = finding.symptom() == Symptom.SPACE;
       if (agent != null && all.size() < 2 * MOST && (full || isUnanswered(state, agent, finding))) {
@@ -196,6 +200,7 @@ public final class AgentAlarms {
           case CRASH -> "read the agent's crash report";
           case HEAP -> "look for a leak in its jobs, or raise its -Xmx";
           case TASK -> "make that code end when it is interrupted";
+          case RESOURCES -> "look for a leak in its jobs, or raise its limit";
         };
     return step + "; if one job is the cause, it will be held";
   }

@@ -160,8 +160,9 @@ final class Coordinator implements AutoCloseable {
     PeerClient peers = new PeerClient(answers, tls, AdminAccess.of(config.security()));
     components.push(new MembershipWatch(cluster, membership, peers, bootstrap, removed).start());
     components.push(new StoreWatch(replica, leader, claim, peers).start());
+    var agents = new SicknessWatch.Agents(progress.health(), liveness);
     components.push(
-        new SicknessWatch(cluster, admin.probes(), peers, history, faults)
+        new SicknessWatch(cluster, admin.probes(), peers, history, faults, agents)
             .start(config.selfHealing()));
     components.push(new FormatWatch(cluster, liveness, peers).start());
   }
@@ -222,7 +223,7 @@ final class Coordinator implements AutoCloseable {
                 System::nanoTime));
     loop.ask(components.progress());
     loop.reportTo(components.progress().deletions());
-    loop.publishOn(components.progress().copies());
+    loop.publishOn(components.progress().copies(), components.progress().health());
     loop.watchWith(essential);
     loop.start(faults);
     this.components.push(new Autoscaler(components.progress().tasks()).start(components.replica()));

@@ -4,6 +4,8 @@ import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.alarm.OwnProbes;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.cluster.PeerClient;
+import io.cairn.coordinator.leader.agents.AgentLiveness;
+import io.cairn.coordinator.leader.sickness.HealthBoard;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.sickness.Abdication;
 import io.cairn.coordinator.sickness.Evidence;
@@ -40,16 +42,23 @@ final class SicknessWatch {
   private final PeerClient peers;
   private final CoordinatorHistory history;
   private final FaultHandler faults;
-  private final Abdication abdication = new Abdication();
+  private final HealthBoard board;
+  private final Abdication abdication;
   private final Overload overload = new Overload();
   private CompletableFuture<?> transfer = CompletableFuture.completedFuture(null);
+
+  /** Where the agents are asked which coordinators they reach, and where their answers arrive. */
+  record Agents(HealthBoard board, AgentLiveness liveness) {}
 
   SicknessWatch(
       Cluster cluster,
       OwnProbes probes,
       PeerClient peers,
       CoordinatorHistory history,
-      FaultHandler faults) {
+      FaultHandler faults,
+      Agents agents) {
+    this.board = agents.board();
+    this.abdication = new Abdication(agents.liveness()::unreachedPercent);
     this.cluster = cluster;
     this.probes = probes;
     this.peers = peers;
@@ -66,6 +75,8 @@ final class SicknessWatch {
   private void look(boolean acts) {
     Evidence.Member self = OwnProbes.evidence(cluster.members().selfId(), probes.results());
     overload.look(self.probes().values());
+    board.seekSuccessor(
+        acts && self.probes().values().stream().anyMatch(one -> one.troubleMillis() > 0));
     long patience =
         overload.stretched(Judgement.PATIENCE_MILLIS)
             + cluster.replica().lateness().extra().toMillis();

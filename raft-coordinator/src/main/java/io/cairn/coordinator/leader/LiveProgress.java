@@ -12,17 +12,15 @@ import io.cairn.coordinator.leader.agents.FailedLinks;
 import io.cairn.coordinator.leader.agents.RefusedAgents;
 import io.cairn.coordinator.leader.agents.StoreWarnings;
 import io.cairn.coordinator.leader.placement.CopyBoard;
+import io.cairn.coordinator.leader.sickness.HealthBoard;
 import io.cairn.coordinator.leader.store.RefusedDeletions;
 import io.cairn.coordinator.progress.RecentPaces;
 import io.cairn.coordinator.progress.ReportedProgress;
 import io.cairn.coordinator.progress.TaskCounters;
 import io.cairn.coordinator.progress.TaskPace;
 import io.cairn.coordinator.protocol.value.CheckpointId;
-import io.cairn.coordinator.sickness.Finding;
 import io.cairn.coordinator.state.model.AgentKill;
-import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.Text;
@@ -38,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the information from the agents' heartbeats that is not recorded in the Raft log, such as
- * barrier alignment and upload progress. The information exists only in the leader's memory, for
- * display. A new leader receives it again from the next heartbeats.
+ * barrier alignment and upload progress. The information exists only in the leader's memory. A new
+ * leader receives it again from the next heartbeats.
  *
  * <p>This class is thread-safe. {@link #MAX_ROWS} bounds its size.
  */
@@ -106,9 +104,9 @@ public final class LiveProgress implements AgentTroubles {
   private final StoreWarnings storeWarnings = new StoreWarnings(System::nanoTime);
   private final FailedLinks links;
   private final RefusedAgents refusals = new RefusedAgents(System::nanoTime);
-  private final AgentKills kills = new AgentKills(System::nanoTime);
+  private final AgentKills kills;
   private final CodeWarnings codeWarnings = new CodeWarnings();
-  private volatile List<Finding> findings = List.of();
+  private final HealthBoard health = new HealthBoard();
   private final RefusedDeletions deletions = new RefusedDeletions(System::nanoTime);
   private final ReportedProgress tasks = new ReportedProgress(System::nanoTime);
   private final JobPlans plans = new JobPlans(System::nanoTime);
@@ -126,9 +124,10 @@ public final class LiveProgress implements AgentTroubles {
     this(System::nanoTime);
   }
 
-  /** Creates an instance that times the failed links by this clock, as the simulator needs it. */
+  /** Creates an instance that times links and kills by this clock, as the simulator needs it. */
   public LiveProgress(LongSupplier nanoClock) {
     links = new FailedLinks(nanoClock);
+    kills = new AgentKills(nanoClock);
   }
 
   /** Sets the source of {@link #storeTrouble}, which must not block. */
@@ -177,14 +176,9 @@ public final class LiveProgress implements AgentTroubles {
     return codeWarnings;
   }
 
-  /** Returns what is wrong with the agents, as the leader's loop has last judged it. */
-  public List<Finding> findings() {
-    return findings;
-  }
-
-  @Override
-  public void judged(List<Finding> found) {
-    findings = List.copyOf(found);
+  /** Returns the leader's decisions about health. */
+  public HealthBoard health() {
+    return health;
   }
 
   /** Returns the deletions that the blob store refuses. */
@@ -252,7 +246,6 @@ public final class LiveProgress implements AgentTroubles {
    * Returns the bytes that the task has uploaded so far for this checkpoint, or 0 if it has
    * reported none.
    */
-  @Override
   public long uploaded(JobId job, CheckpointId checkpoint, int task) {
     Progress last = rows.get(new Row(job, checkpoint, task));
     return last instanceof Upload upload ? upload.uploadedBytes() : 0;
@@ -267,11 +260,6 @@ public final class LiveProgress implements AgentTroubles {
   @Override
   public SortedMap<Integer, TaskPace> tasksOf(JobId job) {
     return tasks.of(job);
-  }
-
-  @Override
-  public Map<AgentId, FailedLinks.Link> unreachable(AgentState from, ClusterState state) {
-    return links.of(from, state);
   }
 
   @Override
@@ -304,7 +292,7 @@ public final class LiveProgress implements AgentTroubles {
     refusals.clear();
     kills.clear();
     codeWarnings.clear();
-    findings = List.of();
+
     tasks.clear();
     taps.clear();
     keys.clear();

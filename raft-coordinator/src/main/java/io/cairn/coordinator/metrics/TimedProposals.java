@@ -14,6 +14,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -113,6 +114,11 @@ public final class TimedProposals implements ReplicatedState {
   @Override
   public boolean transferLeadership() {
     return replica.transferLeadership();
+  }
+
+  @Override
+  public boolean transferLeadershipExcept(Set<String> ids) {
+    return replica.transferLeadershipExcept(ids);
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.leader.JobPlans;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.agents.AgentLiveness;
+import io.cairn.coordinator.leader.agents.AgentSigns;
 import io.cairn.coordinator.leader.agents.FailedLinks;
 import io.cairn.coordinator.leader.agents.KeptSnapshots;
 import io.cairn.coordinator.leader.agents.TaskCopy;
@@ -13,11 +14,14 @@ import io.cairn.coordinator.leader.placement.CopyBoard;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.member.Symptom;
+import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.Placement;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Incarnation;
 import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.process.PrivateText;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.protocol.channel.FramedConnection;
@@ -25,6 +29,7 @@ import io.cairn.protocol.v1.AgentHeartbeat;
 import io.cairn.protocol.v1.AgentReport;
 import io.cairn.protocol.v1.Confirmed;
 import io.cairn.protocol.v1.CoordinatorMessage;
+import io.cairn.protocol.v1.ExitAnswer;
 import io.cairn.protocol.v1.HeartbeatReply;
 import io.cairn.protocol.v1.JobLine;
 import io.cairn.protocol.v1.Member;
@@ -33,8 +38,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -60,6 +67,7 @@ final class AgentSession {
   /** The reports that are not confirmed yet. {@link Backpressure} bounds their number. */
   private final ArrayDeque<Pending> pending = new ArrayDeque<>();
 
+  private boolean lacksStore;
   private long lastBatch;
   private long confirmed;
   private long confirmationSent;
@@ -124,7 +132,10 @@ final class AgentSession {
       throw new IllegalArgumentException(
           "batch " + report.getBatch() + " after batch " + lastBatch);
     }
-    List<Event> events = ReportEvents.of(report, storeIsOut, formatLevel);
+    List<Event> events = ReportEvents.of(report, storeIsOut || lacksStore, formatLevel);
+    if (lacksStore) {
+      events.replaceAll(ReportEvents::withoutDamage);
+    }
     lastBatch = report.getBatch();
     pending.add(new Pending(lastBatch));
     Failpoint.BEFORE_PROPOSE.reached();
@@ -152,7 +163,8 @@ final class AgentSession {
     confirm();
   }
 
-  AgentLiveness.Reported reported(AgentHeartbeat heartbeat) {
+  /** Returns the status in a heartbeat, which {@link #heartbeat} has already recorded. */
+  AgentLiveness.Reported reported(AgentHeartbeat heartbeat, FailedLinks links, ClusterState state) {
     Map<JobId, KeptSnapshots.Of> jobs = new HashMap<>();
     entries.each(
         heartbeat.getKeptList(),
@@ -167,7 +179,34 @@ final class AgentSession {
         new KeptSnapshots(jobs),
         copies(heartbeat),
         fetched(heartbeat),
-        ProbeMessages.readings(heartbeat.getProbes()));
+        signs(heartbeat, links, state));
+  }
+
+  private AgentSigns signs(AgentHeartbeat heartbeat, FailedLinks links, ClusterState state) {
+    Map<Placement, FailedLinks.Link> failed = new LinkedHashMap<>();
+    AgentState own = state.agent(agent());
+    if (own != null) {
+      links
+          .of(own, state)
+          .forEach(
+              (to, link) ->
+                  failed.put(
+                      new Placement(to, Objects.requireNonNull(state.agent(to)).incarnation()),
+                      link));
+    }
+    Map<AgentSigns.Upload, Long> uploaded = new HashMap<>();
+    entries.each(
+        heartbeat.getProgressList(),
+        one ->
+            uploaded.put(
+                new AgentSigns.Upload(
+                    new JobId(one.getJobId()),
+                    new CheckpointId(one.getCheckpointId()),
+                    one.getTask()),
+                one.getUploadedBytes()));
+    AgentSigns signs = ProbeMessages.signs(heartbeat.getProbes(), failed, uploaded);
+    lacksStore = signs.probe(Symptom.STORE).isFailing();
+    return signs;
   }
 
   private Map<JobId, Long> fetched(AgentHeartbeat heartbeat) {
@@ -226,6 +265,13 @@ final class AgentSession {
       }
       reply.setStay(heartbeat.getStopping() && StoppingAgents.shouldStay(state, agent()));
       reply.addAllProbedPeers(ProbeMessages.peersOf(agent(), state));
+      reply.setExit(
+          progress.health().diagnosis().mayExit(self)
+              ? ExitAnswer.EXIT_ANSWER_GRANTED
+              : ExitAnswer.EXIT_ANSWER_WAIT);
+      if (progress.health().seeksSuccessor()) {
+        reply.addAllProbedCoordinators(members);
+      }
       entries.each(
           heartbeat.getWatchedJobsList(),
           job ->
@@ -249,7 +295,11 @@ final class AgentSession {
     progress
         .codeWarnings()
         .put(self, ProcessMessages.warnings(agent(), heartbeat.getCodeWarningsList()));
-    if (heartbeat.getMemoryShortage().isEmpty() || heartbeat.getLeaving()) {
+    if (heartbeat.getProbes().hasExhaustion() && state.hasLevel(RuleLevel.CAREFUL_HEALING)) {
+      progress
+          .kills()
+          .isExhausted(ProcessMessages.kill(self, heartbeat.getProbes().getExhaustion()), state);
+    } else if (heartbeat.getMemoryShortage().isEmpty() || heartbeat.getLeaving()) {
       progress.kills().isSafe(self);
     } else {
       progress.kills().isShortOfMemory(self, heartbeat.getMemoryShortage(), state);

@@ -1,20 +1,28 @@
 package io.cairn.coordinator.session;
 
+import io.cairn.coordinator.leader.agents.AgentSigns;
+import io.cairn.coordinator.leader.agents.FailedLinks;
 import io.cairn.coordinator.state.member.Symptom;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.AgentStatus;
 import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.Placement;
 import io.cairn.coordinator.state.value.AgentId;
+import io.cairn.coordinator.state.value.Text;
 import io.cairn.process.health.Reading;
+import io.cairn.protocol.v1.Exhaustion;
+import io.cairn.protocol.v1.ExitWish;
 import io.cairn.protocol.v1.OwnProbes;
 import io.cairn.protocol.v1.ProbeReading;
 import io.cairn.protocol.v1.ProbedPeer;
 import io.cairn.protocol.v1.StoreWarningReport;
 import io.cairn.storage.blob.StoreWarning;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 
 /**
  * Reads the results of an agent's probes from its heartbeat, and decides what it is asked in
@@ -29,14 +37,28 @@ final class ProbeMessages {
 
   private ProbeMessages() {}
 
-  static Map<Symptom, Reading> readings(OwnProbes probes) {
-    return Map.of(
-        Symptom.DISK,
-        reading(probes.getDisk()),
-        Symptom.STORE,
-        reading(probes.getStore()),
-        Symptom.THREADS,
-        reading(probes.getThreads()));
+  static AgentSigns signs(
+      OwnProbes probes,
+      Map<Placement, FailedLinks.Link> links,
+      Map<AgentSigns.Upload, Long> uploadedBytes) {
+    Map<Symptom, Reading> readings = new EnumMap<>(Symptom.class);
+    readings.put(Symptom.DISK, reading(probes.getDisk()));
+    readings.put(Symptom.STORE, reading(probes.getStore()));
+    readings.put(Symptom.THREADS, reading(probes.getThreads()));
+    if (probes.hasExhaustion()) {
+      Exhaustion lack = probes.getExhaustion();
+      readings.put(
+          Symptom.RESOURCES, Reading.failing(Math.max(1, lack.getForMillis()), lack.getWhy()));
+    }
+    ExitWish wish = probes.getExitWish();
+    return new AgentSigns(
+        readings,
+        links,
+        uploadedBytes,
+        probes.hasExitWish()
+            ? new AgentSigns.Exit(Text.reason(wish.getWhy()), wish.getForMillis(), wish.getJobId())
+            : null,
+        Set.copyOf(probes.getUnreachableCoordinatorsList()));
   }
 
   static StoreWarning warning(StoreWarningReport message) {

@@ -8,6 +8,7 @@ import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.process.PrivateText;
 import io.cairn.protocol.v1.CodeWarning;
+import io.cairn.protocol.v1.Exhaustion;
 import io.cairn.protocol.v1.ProcessEnd;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,16 @@ final class ProcessMessages {
     }
     return new AgentKill(
         process, cause, end.getProven() || end.getCrashed(), end.getWhy(), suspects);
+  }
+
+  /** The agent has measured its exhaustion, so the cause is proven before the process ends. */
+  static AgentKill kill(Placement process, Exhaustion exhaustion) {
+    List<AgentKill.Suspect> suspects =
+        exhaustion.getSuspectsList().stream()
+            .filter(one -> one.getJobId() > 0)
+            .map(one -> new AgentKill.Suspect(new JobId(one.getJobId()), one.getAttempt()))
+            .toList();
+    return new AgentKill(process, AgentKill.Cause.RESOURCES, true, exhaustion.getWhy(), suspects);
   }
 
   static List<UnfencedAttempt> unfenced(List<io.cairn.protocol.v1.UnfencedAttempt> reported) {

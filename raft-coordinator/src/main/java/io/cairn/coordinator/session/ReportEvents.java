@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.codec.AckRunCodec;
 import io.cairn.coordinator.codec.RecordCodec;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.Batch;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
@@ -79,6 +80,13 @@ final class ReportEvents {
   private static boolean blamesStore(JobEvent.TaskStatusUpdate status, boolean storeIsOut) {
     return (status.phase() == TaskPhase.FAILED || status.phase() == TaskPhase.DECLINED)
         && (storeIsOut || StoreTrouble.namedIn(status.reason()).isPresent());
+  }
+
+  /** An agent that cannot use the blob store misses all its files, which proves no damage. */
+  static Event withoutDamage(Event event) {
+    return event instanceof JobEvent.TaskStatusUpdate status && status.phase() == TaskPhase.FAILED
+        ? status.withCheckpoint(CheckpointId.NONE)
+        : event;
   }
 
   private static void checkCount(int count) {

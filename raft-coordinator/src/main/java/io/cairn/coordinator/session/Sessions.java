@@ -176,8 +176,10 @@ final class Sessions {
     } else {
       if (message.getMessageCase() == AgentMessage.MessageCase.HEARTBEAT) {
         AgentHeartbeat heartbeat = message.getHeartbeat();
-        AgentLiveness.Reported reported = session.reported(heartbeat);
+
         session.heartbeat(heartbeat, progress, replicated.state(), cache, membership.members());
+        AgentLiveness.Reported reported =
+            session.reported(heartbeat, progress.links(), replicated.state());
         session.follows().has(reported.copies().keySet(), replicated.state());
         liveness.recordHeartbeat(session.agent(), session.incarnation(), reported);
         recordUnfenced(session, heartbeat.getUnfencedList());

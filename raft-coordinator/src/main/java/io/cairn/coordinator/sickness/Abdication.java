@@ -7,11 +7,12 @@ import io.cairn.process.health.Reading;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 
 /**
- * Decides what a leader does about its own sickness. It hands over to a healthier coordinator. It
- * halts only if that keeps failing, it makes no progress, and the others can go on without it. Only
- * one thread may use an instance.
+ * Decides what a leader does about its own sickness. It hands over to a healthier coordinator that
+ * the agents reach. It halts only if that keeps failing, it makes no progress, and the others can
+ * go on without it. Only one thread may use an instance.
  */
 public final class Abdication {
   /** A transfer that has failed blocks the log for an election timeout, so tries have a pause. */
@@ -25,6 +26,8 @@ public final class Abdication {
 
   private static final int QUICK_TRIES = 4;
 
+  private final ToIntFunction<String> unreachedPercent;
+  private boolean sick;
   private int tries;
   private long triedMillis;
   private long progressMillis;
@@ -37,6 +40,15 @@ public final class Abdication {
    * @param halts whether the process must halt, because it cannot hand over
    */
   public record Step(Finding finding, String successor, boolean halts) {}
+
+  /**
+   * Creates an instance for a leader that is not sick yet.
+   *
+   * @param unreachedPercent gives the share of the agents that cannot reach a coordinator
+   */
+  public Abdication(ToIntFunction<String> unreachedPercent) {
+    this.unreachedPercent = unreachedPercent;
+  }
 
   /**
    * Returns the next step, if there is one. It is called about once a second.
@@ -56,11 +68,7 @@ public final class Abdication {
     Finding finding =
         Judgement.of(new Evidence(all, List.of(), List.of(), Reading.UNKNOWN, patienceMillis))
             .stream()
-            .filter(
-                one ->
-                    one.isSick()
-                        && one.member().equals(self.id())
-                        && self.probe(one.symptom()).isFailing())
+            .filter(one -> one.isSick() && one.member().equals(self.id()))
             .findFirst()
             .orElse(null);
     List<Evidence.Member> healthier =
@@ -71,21 +79,29 @@ public final class Abdication {
                 .toList();
     if (finding == null || healthier.isEmpty()) {
       tries = 0;
+      sick = false;
       return Optional.empty();
     }
-    if (hasProgressed(state, self) || tries == 0) {
+    if (hasProgressed(state, self) || !sick) {
       progressMillis = nowMillis;
     }
-    boolean halts =
-        tries > 1
-            && nowMillis - progressMillis >= HALT_AFTER_MILLIS
-            && 2 * healthier.size() > voters;
+    sick = true;
+    boolean stalled = nowMillis - progressMillis >= HALT_AFTER_MILLIS;
+    // A successor loses the agents that cannot reach it. Only a standstill is worse than that.
+    List<Evidence.Member> reached =
+        healthier.stream()
+            .filter(peer -> unreachedPercent.applyAsInt(peer.id()) < (stalled ? 50 : 1))
+            .toList();
+    if (reached.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean halts = tries > 1 && stalled && 2 * healthier.size() > voters;
     long pauseMillis = tries < QUICK_TRIES ? RETRY_MILLIS : CALM_RETRY_MILLIS;
     if (!halts && tries > 0 && nowMillis - triedMillis < pauseMillis) {
       return Optional.empty();
     }
     triedMillis = nowMillis;
-    return Optional.of(new Step(finding, healthier.get(tries++ % healthier.size()).id(), halts));
+    return Optional.of(new Step(finding, reached.get(tries++ % reached.size()).id(), halts));
   }
 
   /** A successor may have only troubles that the leader has too, so it never hands back. */

@@ -25,20 +25,25 @@ public record Evidence(
   /**
    * One member.
    *
+   * @param pool the members of one pool are peers
    * @param probes the results of its own probes
    * @param full whether its disk is nearly full
    * @param excluded whether it is excluded for all jobs, or a user has only just lifted that
-   * @param stalls by job id, how long snapshots on its disk have been overdue in the blob store
+   * @param stalls by job id, the snapshots on its disk that are overdue in the blob store
+   * @param uploadedMillis the request time of the newest checkpoint for which it is known to have
+   *     uploaded a file, or -1
    */
   public record Member(
       String id,
+      String pool,
       Map<Symptom, Reading> probes,
       boolean full,
       boolean excluded,
-      Map<Long, Reading> stalls) {
+      Map<Long, Stall> stalls,
+      long uploadedMillis) {
     /** Creates a member that has only its probes, as a coordinator does. */
     public Member(String id, Map<Symptom, Reading> probes) {
-      this(id, probes, false, false, Map.of());
+      this(id, "", probes, false, false, Map.of(), -1);
     }
 
     /** Returns the result of one probe, which is {@link Reading#UNKNOWN} if it has none. */
@@ -46,6 +51,14 @@ public record Evidence(
       return probes.getOrDefault(symptom, Reading.UNKNOWN);
     }
   }
+
+  /**
+   * Snapshots that do not reach the blob store.
+   *
+   * @param sinceMillis an upload for a checkpoint that was requested before this time proves
+   *     nothing
+   */
+  public record Stall(long millis, long sinceMillis, String why) {}
 
   /** A link, and for how long it has failed while both its members were in contact. */
   public record Link(String from, String to, long millis, String why) {}

@@ -17,13 +17,23 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The pure function that decides which members are sick. Every kind of evidence is judged by the
- * same two questions: has the trouble lasted, and have the member's peers been free of it? What
- * troubles the peers too is the fault of the store, the network or the job. Evidence that a job can
- * cause counts only for that job.
+ * same questions:
+ *
+ * <ol>
+ *   <li>Has the trouble lasted?
+ *   <li>Have the member's peers, which are the others of its pool, been free of it? What troubles
+ *       the peers too is the fault of the store, the network or the job.
+ *   <li>Is another place better? Each finding names the peers that have shown that they lack the
+ *       trouble, and work moves only to them.
+ *   <li>Does a job bring the fault along? A member that its jobs have exhausted fails in many ways,
+ *       and none of them says anything about its machine. Other evidence that a job can cause
+ *       counts only for that job.
+ * </ol>
  */
 public final class Judgement {
   /**
@@ -47,31 +57,60 @@ public final class Judgement {
   /** A failure that has happened on more agents is the job's own. */
   private static final int FAILING_AGENTS = 2;
 
+  /** In a pool of this size, one trouble can leave no healthy peer. */
+  private static final int SMALL_POOL = 2;
+
   private static final int WHY_CHARS = 200;
 
   private final Evidence evidence;
   private final List<Finding> findings = new ArrayList<>();
 
-  private Judgement(Evidence evidence) {
+  /** The members of one pool, without those that are exhausted. */
+  private final List<Member> peers;
+
+  private Judgement(Evidence evidence, List<Member> pool) {
     this.evidence = evidence;
+    this.peers = pool.stream().filter(member -> !isExhausted(member)).toList();
   }
 
   /** Returns the findings. Those from a member's own probes come before the suspicions. */
   public static List<Finding> of(Evidence evidence) {
-    Judgement judgement = new Judgement(evidence);
+    Map<String, List<Member>> pools = new TreeMap<>();
     for (Member member : evidence.members()) {
-      judgement.probe(member, Symptom.DISK, "its disk fails: ");
-      judgement.probe(member, Symptom.STORE, "it cannot use the blob store: ");
-      judgement.probe(member, Symptom.THREADS, "");
+      pools.computeIfAbsent(member.pool(), pool -> new ArrayList<>()).add(member);
+    }
+    List<Finding> all = new ArrayList<>();
+    pools.values().forEach(pool -> all.addAll(new Judgement(evidence, pool).judge(pool)));
+    return all;
+  }
+
+  private List<Finding> judge(List<Member> pool) {
+    for (Member member : pool) {
+      if (isExhausted(member)) {
+        Reading own = member.probe(Symptom.RESOURCES);
+        Grade grade = lasts(own) ? Grade.SICK : Grade.DOUBTFUL;
+        add(member, Symptom.RESOURCES, grade, brief(own.why()), better(member, peer -> true));
+      } else {
+        probe(member, Symptom.DISK, "its disk fails: ");
+        probe(member, Symptom.STORE, "it cannot use the blob store: ");
+        probe(member, Symptom.THREADS, "");
+      }
       if (member.full()) {
-        judgement.add(
-            member.id(), Exclusion.ALL_JOBS, Symptom.SPACE, Grade.DOUBTFUL, "its disk is full");
+        add(member, Symptom.SPACE, Grade.DOUBTFUL, "its disk is full", Set.of());
       }
     }
-    judgement.links();
-    evidence.members().forEach(judgement::snapshots);
-    evidence.failures().forEach(judgement::failures);
-    return judgement.findings;
+    links();
+    peers.forEach(this::snapshots);
+    evidence.failures().forEach(this::failures);
+    return findings;
+  }
+
+  private static boolean isExhausted(Member member) {
+    return member.probe(Symptom.RESOURCES).isFailing();
+  }
+
+  private boolean lasts(Reading own) {
+    return own.failingMillis() >= evidence.patienceMillis();
   }
 
   private void probe(Member member, Symptom symptom, String what) {
@@ -80,22 +119,39 @@ public final class Judgement {
       return;
     }
     String text = what + brief(own.why());
-    boolean lasts = own.failingMillis() >= evidence.patienceMillis();
     long sinceMillis = Math.min(RECOVERY_MILLIS, own.troubleMillis() + HEALTHY_BEFORE_MILLIS);
-    if (!isShared(member, peer -> peer.probe(symptom).healthyMillis() >= sinceMillis)) {
-      add(member.id(), Exclusion.ALL_JOBS, symptom, lasts ? Grade.SICK : Grade.DOUBTFUL, text);
-    } else if (lasts) {
-      add(member.id(), Exclusion.ALL_JOBS, symptom, Grade.SHARED, text);
+    Predicate<Member> healthy = peer -> peer.probe(symptom).healthyMillis() >= sinceMillis;
+    Set<String> better =
+        better(member, peer -> peer.probe(symptom).healthyMillis() >= PATIENCE_MILLIS);
+    // Other pools can show that a small one has a fault of its own, but they are no way out of it.
+    boolean alone = peers.size() <= SMALL_POOL && better.isEmpty();
+    if (!isShared(member, alone ? evidence.members() : peers, healthy)) {
+      // A trouble ends only after several passed probes, and the member may be in the midst of
+      // them.
+      add(
+          member,
+          symptom,
+          lasts(own) && own.isFailing() ? Grade.SICK : Grade.DOUBTFUL,
+          text,
+          better);
+    } else if (lasts(own)) {
+      add(member, symptom, Grade.SHARED, text, better);
     }
   }
 
-  /** Returns false only if the member has peers, and at least half of them are healthy. */
-  private boolean isShared(Member member, Predicate<Member> healthy) {
+  /** Returns false only if there are other members, and at least half of them are healthy. */
+  private static boolean isShared(Member member, List<Member> all, Predicate<Member> healthy) {
     long well =
-        evidence.members().stream()
-            .filter(peer -> !peer.id().equals(member.id()) && healthy.test(peer))
-            .count();
-    return well == 0 || 2 * well < evidence.members().size() - 1;
+        all.stream().filter(peer -> !peer.id().equals(member.id()) && healthy.test(peer)).count();
+    return well == 0 || 2 * well < all.size() - 1;
+  }
+
+  /** Returns the member's peers that have this proof of health. */
+  private Set<String> better(Member member, Predicate<Member> proof) {
+    return peers.stream()
+        .filter(peer -> !peer.id().equals(member.id()) && proof.test(peer))
+        .map(Member::id)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /**
@@ -103,10 +159,14 @@ public final class Judgement {
    * until the rest all reach each other. If few members remain, the network itself is at fault.
    */
   private void links() {
+    Set<String> rest =
+        peers.stream().map(Member::id).collect(Collectors.toCollection(TreeSet::new));
     Map<String, List<Evidence.Link>> failed = new TreeMap<>();
     for (Evidence.Link link : evidence.links()) {
-      failed.computeIfAbsent(link.from(), id -> new ArrayList<>()).add(link);
-      failed.computeIfAbsent(link.to(), id -> new ArrayList<>()).add(link);
+      if (rest.contains(link.from()) && rest.contains(link.to())) {
+        failed.computeIfAbsent(link.from(), id -> new ArrayList<>()).add(link);
+        failed.computeIfAbsent(link.to(), id -> new ArrayList<>()).add(link);
+      }
     }
     Map<String, Evidence.Link> blamed = new LinkedHashMap<>();
     for (String worst = worst(failed); worst != null; worst = worst(failed)) {
@@ -117,15 +177,18 @@ public final class Judgement {
         Objects.requireNonNull(failed.get(link.to())).remove(link);
       }
     }
-    int rest = evidence.members().size() - blamed.size();
-    boolean few = rest >= Math.max(2, blamed.size());
+    rest.removeAll(blamed.keySet());
+    boolean few = rest.size() >= Math.max(2, blamed.size());
     blamed.forEach(
         (member, link) -> {
           String text = link.from() + " does not reach " + link.to() + ": " + brief(link.why());
           boolean sick = few && link.millis() >= evidence.patienceMillis();
-          add(member, Exclusion.ALL_JOBS, Symptom.LINKS, sick ? Grade.SICK : Grade.DOUBTFUL, text);
+          Grade grade = sick ? Grade.SICK : Grade.DOUBTFUL;
+          findings.add(new Finding(member, Exclusion.ALL_JOBS, Symptom.LINKS, grade, text, rest));
           if (!few) {
-            add(member, Exclusion.ALL_JOBS, Symptom.LINKS, Grade.SHARED, text);
+            findings.add(
+                new Finding(
+                    member, Exclusion.ALL_JOBS, Symptom.LINKS, Grade.SHARED, text, Set.of()));
           }
         });
   }
@@ -134,7 +197,7 @@ public final class Judgement {
   private @Nullable String worst(Map<String, List<Evidence.Link>> failed) {
     String worst = null;
     int most = 2;
-    for (Member member : evidence.members()) {
+    for (Member member : peers) {
       int weight =
           2 * failed.getOrDefault(member.id(), List.of()).size() + (member.excluded() ? 1 : 0);
       if (weight >= most) {
@@ -146,49 +209,57 @@ public final class Judgement {
   }
 
   /**
-   * The peers may have finished their uploads just before an outage began. So the store must also
-   * have taken the leader's writes while the snapshots were overdue.
+   * A peer must have uploaded something meanwhile. It may have done so just before an outage began,
+   * so the store must also have taken the leader's writes while the snapshots were overdue.
    */
   private void snapshots(Member member) {
-    long patience = evidence.patienceMillis();
     member
         .stalls()
         .forEach(
             (job, stall) -> {
               boolean alone =
-                  evidence.members().size() > 1
-                      && evidence.members().stream()
-                              .filter(one -> one.stalls().containsKey(job))
-                              .count()
-                          == 1;
+                  peers.stream().filter(one -> one.stalls().containsKey(job)).count() == 1;
               if (alone
-                  && stall.failingMillis() >= patience
+                  && stall.millis() >= evidence.patienceMillis()
                   && evidence.writes().healthyMillis() >= RECOVERY_MILLIS
                   && member.probe(Symptom.STORE).troubleMillis() == 0) {
-                add(member.id(), job, Symptom.SNAPSHOTS, Grade.SICK, stall.why());
+                Set<String> better = better(member, peer -> uploadsDespite(stall, peer));
+                Grade grade = better.isEmpty() ? Grade.SHARED : Grade.SICK;
+                findings.add(
+                    new Finding(member.id(), job, Symptom.SNAPSHOTS, grade, stall.why(), better));
               }
             });
+  }
+
+  private static boolean uploadsDespite(Evidence.Stall stall, Member peer) {
+    return peer.uploadedMillis() >= stall.sinceMillis()
+        && peer.stalls().values().stream().allMatch(own -> own.millis() == 0);
   }
 
   /** Only the job's success elsewhere tells a bad agent from a job that fails everywhere. */
   private void failures(Evidence.Failures failures) {
     Set<String> agents = new TreeSet<>(failures.places());
-    for (String agent : agents.size() > FAILING_AGENTS ? Set.<String>of() : agents) {
-      int count = Collections.frequency(failures.places(), agent);
-      if (count >= FAILURES || failures.lastChance()) {
-        add(
-            agent,
-            failures.job(),
-            Symptom.FAILURES,
-            failures.curedElsewhere() ? Grade.SICK : Grade.DOUBTFUL,
-            "'%s' failed there %d times, and runs well elsewhere"
-                .formatted(failures.operator(), count));
+    if (agents.isEmpty() || agents.size() > FAILING_AGENTS) {
+      return;
+    }
+    for (Member member : peers) {
+      int count = Collections.frequency(failures.places(), member.id());
+      if (count >= FAILURES || (count > 0 && failures.lastChance())) {
+        findings.add(
+            new Finding(
+                member.id(),
+                failures.job(),
+                Symptom.FAILURES,
+                failures.curedElsewhere() ? Grade.SICK : Grade.DOUBTFUL,
+                "'%s' failed there %d times, and runs well elsewhere"
+                    .formatted(failures.operator(), count),
+                better(member, peer -> !agents.contains(peer.id()))));
       }
     }
   }
 
-  private void add(String member, long job, Symptom symptom, Grade grade, String text) {
-    findings.add(new Finding(member, job, symptom, grade, text));
+  private void add(Member member, Symptom symptom, Grade grade, String text, Set<String> better) {
+    findings.add(new Finding(member.id(), Exclusion.ALL_JOBS, symptom, grade, text, better));
   }
 
   private static String brief(String why) {

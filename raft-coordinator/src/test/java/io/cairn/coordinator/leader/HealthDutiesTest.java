@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.leader.agents.AgentSigns;
 import io.cairn.coordinator.leader.agents.AgentTroubles;
-import io.cairn.coordinator.leader.agents.FailedLinks;
 import io.cairn.coordinator.leader.sickness.Examiner;
 import io.cairn.coordinator.progress.TaskCounters;
 import io.cairn.coordinator.progress.TaskHealth;
@@ -18,9 +18,8 @@ import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.HealthEvent;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.member.Symptom;
-import io.cairn.coordinator.state.model.AgentState;
-import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.model.TimelineEntry;
 import io.cairn.coordinator.state.setting.SalvageWait;
 import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.AgentId;
@@ -28,12 +27,12 @@ import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.TaskPhase;
 import io.cairn.process.health.Reading;
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +44,7 @@ class HealthDutiesTest {
   private static final Reading BROKEN = Reading.failing(10_000, "Read-only file system");
 
   private final Scenario s = Scenario.withState(100, "", "", "");
-  private long uploadedBytes;
+
   private Map<Integer, TaskCounters> stuck = Map.of();
 
   @BeforeEach
@@ -56,11 +55,6 @@ class HealthDutiesTest {
           @Override
           public String trouble(JobId job, CheckpointId checkpoint, int task) {
             return "";
-          }
-
-          @Override
-          public long uploaded(JobId job, CheckpointId checkpoint, int task) {
-            return uploadedBytes;
           }
 
           @Override
@@ -148,26 +142,13 @@ class HealthDutiesTest {
 
   @Test
   void theLastLinkToRecoverIsNotBlamedOnThePeerOfAReadmittedAgent() {
-    Set<String> cutOff = new HashSet<>(Set.of("a1", "a3"));
-    s.troubles =
-        new AgentTroubles() {
-          @Override
-          public String trouble(JobId job, CheckpointId checkpoint, int task) {
-            return "";
-          }
-
-          @Override
-          public Map<AgentId, FailedLinks.Link> unreachable(AgentState from, ClusterState now) {
-            return cutOff.contains(from.id().value())
-                ? Map.of(A2, new FailedLinks.Link("a2", 1, 60_000, 0, "cannot connect"))
-                : Map.of();
-          }
-        };
+    s.cut("a1", "a2", 60_000);
+    s.cut("a3", "a2", 60_000);
     pass(20);
     assertTrue(isBarred());
 
     s.apply(new HealthEvent.AgentReadmitted("r", A2, "ada"));
-    cutOff.remove("a1");
+    s.disk("a1", Reading.HEALTHY);
     pass(10);
     s.state.agents().values().forEach(agent -> assertFalse(agent.isExcluded(), agent::toString));
   }
@@ -234,7 +215,9 @@ class HealthDutiesTest {
   @Test
   void aLargeUploadIsNoSicknessUntilItStops() {
     withhold(false, TaskPhase.LOCAL);
-    for (; uploadedBytes < 20; uploadedBytes++) {
+    var upload = new AgentSigns.Upload(JOB, new CheckpointId(2), s.placement().indexOf("a2"));
+    for (long bytes = 0; bytes < 20; bytes++) {
+      s.signs("a2", new AgentSigns(Map.of(), Map.of(), Map.of(upload, bytes), null, Set.of()));
       pass(10);
     }
     assertFalse(isBarred());
@@ -298,10 +281,16 @@ class HealthDutiesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"a2, true", "a1, false"})
-  void refusedUploadsCountIfTheyKeepToOneAgent(String second, boolean sick) {
+  @CsvSource({"a2, true, true", "a1, true, false", "a2, false, false"})
+  void refusedUploadsCountIfTheyKeepToOneAgentWhileAnotherUploads(
+      String second, boolean otherUploads, boolean sick) {
     for (String agent : List.of("a2", second, "a2")) {
       s.request(CheckpointKind.PERIODIC);
+      if (otherUploads) {
+        s.ack(
+            s.job().lastCheckpoint().value(),
+            s.placement().indexOf(agent.equals("a2") ? "a1" : "a2"));
+      }
       s.apply(
           new JobEvent.TaskStatusUpdate(
               JOB,
@@ -314,5 +303,114 @@ class HealthDutiesTest {
     }
     assertEquals(sick, isBarred());
     assertEquals(!sick, s.placement().contains("a2"));
+  }
+
+  private long remarks(String text) {
+    return s.state.timeline().entries().values().stream()
+        .filter(entry -> entry.text().contains(text))
+        .mapToLong(TimelineEntry::count)
+        .sum();
+  }
+
+  @Test
+  void aHealthyAgentOfAnotherPoolMovesNothingAndTheTimelineSaysWhyOnce() {
+    s.lose("a3");
+    s.joinPool("b1", 4, "other");
+    s.disk("b1", Reading.HEALTHY);
+    s.disk("a1", BROKEN);
+    breakDisk();
+    pass(30);
+    assertEquals(0, s.job().counters().restarts());
+    assertFalse(isBarred());
+    assertEquals(2, remarks("is not excluded (disk), because too few agents of its pool have"));
+  }
+
+  @Test
+  void noJobIsEvictedToAnAgentWithAnotherTrouble() {
+    s.lose("a3");
+    s.signs("a1", AgentSigns.of(Map.of(Symptom.DISK, Reading.HEALTHY, Symptom.STORE, BROKEN)));
+    breakDisk();
+    assertTrue(isBarred());
+    assertEquals(0, s.job().counters().restarts());
+    assertEquals(1, remarks("stays on a2, because no better agent of its pool has room"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, FAILURES", "0, LINKS"})
+  void aSuspicionGivesWayToAMeasuredFault(long job, Symptom suspicion) {
+    s.lose("a3");
+    s.apply(new HealthEvent.AgentExcluded(new AgentId("a1"), job, suspicion, ""));
+    breakDisk();
+    assertEquals(Set.of("a1"), Set.copyOf(s.placement()));
+    assertEquals(1, s.job().counters().restarts());
+  }
+
+  @Test
+  void aSuspicionGivesWayToADrain() {
+    s.lose("a3");
+    s.apply(new HealthEvent.AgentExcluded(new AgentId("a1"), 1, Symptom.FAILURES, ""));
+    s.apply(new AgentEvent.AgentDraining("d", A2, true, "ada", 0));
+    assertEquals(List.of(CheckpointKind.RELOCATION), s.requested());
+  }
+
+  @Test
+  void restartsForACopyGoToThatCopyAndHaveAGrowingPause() {
+    s.apply(new HealthEvent.AgentExcluded(new AgentId("a3"), 0, Symptom.STORE, ""));
+    s.phase(TaskPhase.FAILED, 0);
+    s.elapse(1_000);
+    s.start();
+    for (long pause : List.of(1_000L, 3_000L)) {
+      s.apply(
+          new JobEvent.TaskStatusUpdate(
+              JOB, s.job().attemptNumber(), 0, TaskPhase.FAILED, new CheckpointId(1), "missing"));
+      assertEquals(JobStatus.HELD, s.job().status());
+      String keeper = s.placement().contains("a3") ? "a1" : "a3";
+      s.disk("a3", Reading.HEALTHY);
+      s.keeps(keeper, 1, 0, 1, 2, 3);
+      s.elapse(pause - 1);
+      s.proposals().forEach(s::apply);
+      assertEquals(JobStatus.HELD, s.job().status());
+      s.elapse(1);
+      s.proposals().forEach(s::apply);
+      s.start();
+      assertEquals(Set.of(keeper), Set.copyOf(s.placement()));
+      assertEquals(0, s.job().budget().counted());
+    }
+  }
+
+  private void wishesToExit(String agent, long forMillis) {
+    var wish = new AgentSigns.Exit("a task hangs", forMillis, 9);
+    s.signs(agent, new AgentSigns(Map.of(), Map.of(), Map.of(), wish, Set.of()));
+  }
+
+  private List<String> mayExit() {
+    return Stream.of("a1", "a2", "a3").filter(id -> s.diagnosis.mayExit(s.place(id))).toList();
+  }
+
+  @Test
+  void theNextAgentExitsWhenTheLastIsBackAndTheSoundJobRunsAgain() {
+    List.of("a1", "a2", "a3").forEach(id -> wishesToExit(id, 1_000));
+    pass(5);
+    assertEquals(List.of("a1"), mayExit());
+    assertEquals(2, remarks("waits, because agent a1 is not back yet"));
+    s.apply(
+        new AgentEvent.RegisterAgent(
+            new AgentId("a1"), "again", "a1", 1, 4, SalvageWait.NONE, "", ""));
+    s.disk("a1", Reading.HEALTHY);
+    s.start();
+    assertEquals(List.of(), mayExit());
+    pass(3);
+    assertEquals(List.of("a2"), mayExit());
+  }
+
+  @Test
+  void anAgentThatNeverComesBackDelaysTheNextForABoundedTimeEvenUnderANewLeader() {
+    s.lose("a3");
+    s.examiner = new Examiner(true, CompletableFuture::new);
+    wishesToExit("a1", 500_000);
+    pass(119);
+    assertEquals(List.of(), mayExit());
+    pass(2);
+    assertEquals(List.of("a1"), mayExit());
   }
 }

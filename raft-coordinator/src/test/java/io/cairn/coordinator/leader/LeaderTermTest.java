@@ -13,6 +13,7 @@ import io.cairn.coordinator.leader.loop.Mailbox;
 import io.cairn.coordinator.leader.placement.CopyBoard;
 import io.cairn.coordinator.leader.placement.Preparer;
 import io.cairn.coordinator.leader.sickness.Examiner;
+import io.cairn.coordinator.leader.sickness.HealthBoard;
 import io.cairn.coordinator.leader.store.RefusedDeletions;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
@@ -55,7 +56,8 @@ final class LeaderTermTest {
                 liveness, log::lateness, AgentTroubles.NONE, this::nanos, settings),
             new Examiner(true, CompletableFuture::new),
             new Preparer(new CopyBoard()),
-            new RefusedDeletions(this::nanos)),
+            new RefusedDeletions(this::nanos),
+            new HealthBoard()),
         new LeadershipTransfers(log, LEASE_MILLIS, this::nanos),
         new Mailbox());
   }

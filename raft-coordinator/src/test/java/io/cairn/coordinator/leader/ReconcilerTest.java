@@ -93,6 +93,16 @@ final class ReconcilerTest {
   }
 
   @Test
+  void aLeaderThatNoAgentReachesHandsOverUnlessTheyAreDead() {
+    Scenario s = Scenario.withAgents(1);
+    s.silent("a1", Scenario.LEASE);
+    assertEquals(Kind.HAND_OVER, s.plan().actions().get(0).key().kind());
+    s.die("a1");
+    s.silent("a1", Scenario.LEASE);
+    assertEquals(Kind.DECLARE_LOST, s.plan().actions().get(0).key().kind());
+  }
+
+  @Test
   void aCheckpointIsRequestedWhenTheIntervalIsOver() {
     Scenario s = Scenario.running();
     Event request =

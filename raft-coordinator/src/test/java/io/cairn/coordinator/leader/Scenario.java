@@ -1,6 +1,7 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.leader.agents.AgentLiveness;
+import io.cairn.coordinator.leader.agents.AgentSigns;
 import io.cairn.coordinator.leader.agents.AgentTroubles;
 import io.cairn.coordinator.leader.agents.FailedLinks;
 import io.cairn.coordinator.leader.agents.KeptSnapshots;
@@ -37,7 +38,6 @@ import io.cairn.coordinator.state.graph.Edge;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.graph.OperatorNode;
 import io.cairn.coordinator.state.member.Symptom;
-import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.AgentStatus;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobSpec;
@@ -287,9 +287,12 @@ public final class Scenario {
 
   /** The agent reports this result of the probe of its disk. */
   void disk(String id, Reading reading) {
+    signs(id, AgentSigns.of(Map.of(Symptom.DISK, reading)));
+  }
+
+  void signs(String id, AgentSigns signs) {
     var reported =
-        new AgentLiveness.Reported(
-            0, false, KeptSnapshots.NONE, Map.of(), Map.of(), Map.of(Symptom.DISK, reading));
+        new AgentLiveness.Reported(0, false, KeptSnapshots.NONE, Map.of(), Map.of(), signs);
     agents.put(new AgentId(id), new Seen(true, 0, reported));
   }
 
@@ -305,26 +308,19 @@ public final class Scenario {
 
   /** The first cannot connect to the second. */
   void cut(String from, String to) {
-    long[] nanos = {0};
-    FailedLinks links = new FailedLinks(() -> nanos[0]++);
-    links.begins(new AgentId(to));
-    AgentState other = Objects.requireNonNull(state.agent(new AgentId(to)));
-    links.put(
-        new AgentId(from),
-        place(from).incarnation(),
-        List.of(new FailedLinks.Link(other.dataHost(), other.dataPort(), 5, 0, "cannot connect")));
-    troubles =
-        new AgentTroubles() {
-          @Override
-          public String trouble(JobId job, CheckpointId checkpoint, int task) {
-            return "";
-          }
+    cut(from, to, 5);
+  }
 
-          @Override
-          public Map<AgentId, FailedLinks.Link> unreachable(AgentState agent, ClusterState now) {
-            return links.of(agent, now);
-          }
-        };
+  void cut(String from, String to, long millis) {
+    var link = new FailedLinks.Link(to, 1, millis, 0, "cannot connect");
+    signs(
+        from,
+        new AgentSigns(
+            Map.of(Symptom.DISK, Reading.HEALTHY),
+            Map.of(place(to), link),
+            Map.of(),
+            null,
+            Set.of()));
   }
 
   /** What is on the agent's disk. */
@@ -410,6 +406,8 @@ public final class Scenario {
     return new Placement(id, incarnation);
   }
 
+  Diagnosis diagnosis = Diagnosis.NONE;
+
   Plan plan() {
     Map<AgentId, Seen> registered = new HashMap<>(agents);
     registered.keySet().removeIf(agent -> state.agent(agent).status() == AgentStatus.LOST);
@@ -426,7 +424,8 @@ public final class Scenario {
             troubles,
             Preparations.NONE,
             Diagnosis.NONE);
-    view = view.with(examiner.examine(view));
+    diagnosis = examiner.examine(view);
+    view = view.with(diagnosis);
     memory = memory.withGraces(view);
     return Reconciler.plan(view.with(preparer.update(view)), memory);
   }

@@ -93,7 +93,7 @@ final class LeaderFixture implements AutoCloseable {
             progress,
             new SessionSettings(leaseMillis),
             (what, cause) -> faults.add(what));
-    loop.publishOn(progress.copies());
+    loop.publishOn(progress.copies(), progress.health());
     loop.start((what, cause) -> faults.add(what));
     server.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     replicated.takeLeadership();

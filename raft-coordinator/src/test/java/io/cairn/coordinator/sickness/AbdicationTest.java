@@ -7,6 +7,7 @@ import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.state.member.Symptom;
 import io.cairn.process.health.Reading;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,7 @@ class AbdicationTest {
   private static final Reading WELL = Reading.HEALTHY;
   private static final Reading FAILING = Reading.failing(10_000, "refused");
 
+  private final Map<String, Integer> unreachedPercent = new HashMap<>();
   private final Scenario cluster = Scenario.running();
 
   private static Evidence.Member member(String id, Reading disk, Reading store) {
@@ -23,7 +25,7 @@ class AbdicationTest {
 
   /** Returns what a leader does in half a minute in which every transfer fails. */
   private List<String> steps(Evidence.Member self, Evidence.Member... followers) {
-    Abdication abdication = new Abdication();
+    Abdication abdication = new Abdication(id -> unreachedPercent.getOrDefault(id, 0));
     List<String> steps = new ArrayList<>();
     for (long millis = 0; millis < 30_000 && !steps.contains("halt"); millis += 500) {
       abdication
@@ -54,5 +56,16 @@ class AbdicationTest {
     Evidence.Member[] others = {member("c2", WELL, FAILING), member("c3", WELL, FAILING)};
     assertEquals(List.of(), steps(member("c1", WELL, FAILING), others));
     assertEquals("c2", steps(member("c1", FAILING, FAILING), others).get(0));
+  }
+
+  @Test
+  void onlyAStandstillJustifiesASuccessorThatSomeAgentsCannotReach() {
+    Evidence.Member[] others = {member("c2", WELL, WELL), member("c3", WELL, WELL)};
+    unreachedPercent.put("c2", 100);
+    assertEquals(List.of("c3", "c3", "c3", "c3"), steps(member("c1", FAILING, WELL), others));
+    unreachedPercent.put("c3", 34);
+    assertEquals(List.of(), steps(member("c1", FAILING, WELL), others));
+    cluster.request(CheckpointKind.PERIODIC);
+    assertEquals(List.of("c3", "c3", "halt"), steps(member("c1", FAILING, WELL), others));
   }
 }

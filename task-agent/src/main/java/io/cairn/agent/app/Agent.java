@@ -109,7 +109,7 @@ public final class Agent implements AutoCloseable {
     this.resources = resources;
     MemoryNeed.shortage(config.stateMemory().bytes()).ifPresent(log::warn);
     AgentDirectory directory = resources.own(takeDirectory());
-    process = new ProcessWatch(directory.lastRun(), HeapWatch.ofThisProcess());
+    process = new ProcessWatch(config.dataDir(), directory.lastRun(), HeapWatch.ofThisProcess());
     process.start(config.id(), health, resources);
     FaultHandler faults = process.heap().before(halting);
     tls = startTls();
@@ -172,7 +172,8 @@ public final class Agent implements AutoCloseable {
       var unused =
           agent
               .process
-              .overdue()
+              .exit()
+              .due()
               .thenAcceptAsync(agent::exitFor, work -> Daemons.of("exit", work).start());
       log.info("this agent runs Cairn {} on Java {}", Release.name(), Runtime.version());
       return agent;
@@ -439,17 +440,20 @@ public final class Agent implements AutoCloseable {
   }
 
   /** Stops as after SIGTERM, but with an exit code at which the supervisor starts a new process. */
-  private void exitFor(StuckTasks.Overdue task) {
-    String why = "a cancelled task has not ended within cancellationTimeoutMillis: " + task.why();
-    log.atError()
-        .addKeyValue(LogFields.JOB, task.jobId())
-        .log("this agent restarts, because {}", why);
+  private void exitFor(OwnExit.Reason reason) {
+    String why = reason.why();
+    StuckTasks.Overdue task = reason.task();
+    var line =
+        task == null ? log.atError() : log.atError().addKeyValue(LogFields.JOB, task.jobId());
+    line.log("this agent restarts, because {}", why);
     var end = new AgentSessionListener.AgentEnd(ExitCode.NEEDS_RESTART, why);
     // No supervisor limits this stop, and the task may hold a lock that a step needs.
     long seconds = Math.max(config.stopTimeout().toSeconds(), AgentShutdown.LAST_STEPS.toSeconds());
     var unused = ended.completeOnTimeout(end, seconds, TimeUnit.SECONDS);
-    process.run().exitsForTask(task.jobId(), task.attempt(), task.why());
-    moveTasksAway();
+    if (task != null) { // An exhausted agent could not take the checkpoint that a move needs.
+      process.run().exitsForTask(task.jobId(), task.attempt(), task.why());
+      moveTasksAway();
+    }
     // The components stay open, because the task may still be using their native memory.
     var unusedResult = shutdown.stopTasks(!ended.isDone());
     ended.complete(end);

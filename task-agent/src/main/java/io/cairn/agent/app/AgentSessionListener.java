@@ -22,6 +22,7 @@ import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.DiagnosticQuestion;
 import io.cairn.protocol.v1.FailedLink;
 import io.cairn.protocol.v1.Follow;
+import io.cairn.protocol.v1.HeartbeatReply;
 import io.cairn.protocol.v1.HostedAttempt;
 import io.cairn.protocol.v1.JobCopies;
 import io.cairn.protocol.v1.JobLine;
@@ -336,7 +337,13 @@ final class AgentSessionListener implements SessionListener {
 
   @Override
   public OwnProbes probes() {
-    return health.report();
+    return process.report(health.report());
+  }
+
+  @Override
+  public void healthOrders(HeartbeatReply reply) {
+    health.probeCoordinators(reply.getProbedCoordinatorsList());
+    process.exit().answered(reply.getExit());
   }
 
   @Override

@@ -51,6 +51,11 @@ final class DiskSpace {
     this.nanoClock = nanoClock;
   }
 
+  /** Returns the free space below which a disk of this size counts as full. */
+  static long leastBytes(long totalBytes) {
+    return Math.min(LEAST_BYTES, totalBytes / LEAST_FRACTION);
+  }
+
   /** Creates a tracker for the disk that holds this directory. */
   static DiskSpace of(Path directory) throws IOException {
     FileStore store = Files.getFileStore(directory);
@@ -78,7 +83,7 @@ final class DiskSpace {
       return;
     }
     try {
-      if (disk.free() < Math.min(LEAST_BYTES, disk.total() / LEAST_FRACTION)) {
+      if (disk.free() < leastBytes(disk.total())) {
         if (!isFull()) {
           log.warn(
               "the disk is nearly full; new tasks are placed on other agents if those have"
@@ -101,7 +106,7 @@ final class DiskSpace {
    */
   boolean hasRoomForCopies() {
     try {
-      return disk.free() >= 2 * Math.min(LEAST_BYTES, disk.total() / LEAST_FRACTION);
+      return disk.free() >= 2 * leastBytes(disk.total());
     } catch (IOException e) {
       return false;
     }

@@ -7,6 +7,7 @@ import io.cairn.process.health.Overload;
 import io.cairn.process.health.ProbeHistory;
 import io.cairn.process.health.Prober;
 import io.cairn.process.health.Reading;
+import io.cairn.protocol.v1.Member;
 import io.cairn.protocol.v1.OwnProbes;
 import io.cairn.protocol.v1.StoreWarningReport;
 import io.cairn.protocol.v1.UploadProgress;
@@ -40,6 +41,7 @@ final class OwnHealth {
   private final ProbeHistory disk = new ProbeHistory(System::nanoTime);
   private final ProbeHistory store = new ProbeHistory(System::nanoTime);
   private final Overload overload = new Overload();
+  private final CoordinatorProbes coordinators = new CoordinatorProbes();
   private final EssentialThreads threads;
   private volatile long uploadedBytes;
   private volatile List<StoreWarningReport> warnings = List.of();
@@ -57,6 +59,8 @@ final class OwnHealth {
         List.of(
             new Prober(Prober.ofDisk(directory), disk).start("disk-probe"),
             new Prober(new OwnerProbe(blobs)::ask, store).start("store-probe"),
+            new Repeated("probe the coordinators", coordinators::look)
+                .start("coordinator-probe", LOOK_MILLIS, LOOK_MILLIS),
             new Repeated("measure the load", this::look).start("load-watch", 0, LOOK_MILLIS));
     return () -> all.forEach(Repeated.Running::close);
   }
@@ -71,14 +75,18 @@ final class OwnHealth {
     return disk.reading().isFailing() || store.reading().isFailing();
   }
 
-  OwnProbes report() {
+  void probeCoordinators(List<Member> members) {
+    coordinators.ask(members);
+  }
+
+  OwnProbes.Builder report() {
     return ProbeReports.of(
             overload.discounted(disk.reading()),
             overload.discounted(store.reading()),
             overload.discounted(Reading.of(threads)))
         .toBuilder()
         .addAllStoreWarnings(warnings)
-        .build();
+        .addAllUnreachableCoordinators(coordinators.unreachable());
   }
 
   private static StoreWarningReport report(StoreWarning warning) {

@@ -7,6 +7,7 @@ import io.cairn.process.Repeated;
 import io.cairn.process.Supervisor;
 import io.cairn.protocol.v1.CodeWarning;
 import io.cairn.protocol.v1.HostedAttempt;
+import io.cairn.protocol.v1.OwnProbes;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -14,15 +15,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Watches what all jobs of an agent share: the memory, the threads and the defaults of its process.
- * It supplies the warnings for heartbeats, and says when only a new process helps. This class is
- * thread-safe.
+ * Watches what all jobs of an agent share: the memory, the other limited resources and the defaults
+ * of its process. It supplies the warnings for heartbeats, and says when only a new process helps.
+ * This class is thread-safe.
  */
 final class ProcessWatch {
   private static final long LOOK_MILLIS = 1_000;
@@ -32,17 +32,20 @@ final class ProcessWatch {
 
   private final HeapWatch heap;
   private final RunRecord run;
-  private final StuckTasks stuck =
-      new StuckTasks(ProcessWatch::millis, Supervisor.ofThisProcess() != Supervisor.NONE);
+  private final boolean supervised = Supervisor.ofThisProcess() != Supervisor.NONE;
+  private final StuckTasks stuck = new StuckTasks(ProcessWatch::millis, supervised);
+  private final ResourceWatch limits;
   private final JvmDefaults defaults = new JvmDefaults(ProcessWatch::millis);
   private final LeftThreads threads = new LeftThreads(ProcessWatch::millis);
-  private final CompletableFuture<StuckTasks.Overdue> overdue = new CompletableFuture<>();
+  private final OwnExit exit = new OwnExit(ProcessWatch::millis);
   private final FileOutputStream error = new FileOutputStream(FileDescriptor.err);
   private volatile byte[] lastLine = {};
   private volatile Set<Long> jobs = Set.of();
+  private volatile List<HostedAttempt> hosted = List.of();
   private volatile List<CodeWarning> warnings = List.of();
 
-  ProcessWatch(Path lastRun, HeapWatch heap) {
+  ProcessWatch(Path dataDir, Path lastRun, HeapWatch heap) {
+    this.limits = new ResourceWatch(ProcessLimits.of(dataDir), ProcessWatch::millis);
     this.heap = heap;
     this.run = new RunRecord(lastRun, MemoryWatch.ofThisProcess(), heap::isExhausted);
   }
@@ -60,6 +63,11 @@ final class ProcessWatch {
         resources.own(
             new Repeated("watch the memory", run::update)
                 .start("memory-watch", 0, RunRecord.UPDATE_MILLIS));
+    // The free space of a hanging disk may not be known for a long time.
+    var unusedLimits =
+        resources.own(
+            new Repeated("watch the limits", () -> limits.look(hosted))
+                .start("limit-watch", LOOK_MILLIS, LOOK_MILLIS));
     var unusedCode =
         resources.own(
             new Repeated("watch the code of jobs", () -> look(agentId, health.hasOutage()))
@@ -92,12 +100,20 @@ final class ProcessWatch {
             .flatMap(List::stream)
             .limit(MOST_WARNINGS)
             .toList();
-    stuck.reasonToExit().ifPresent(overdue::complete);
+    exit.wishes(supervised ? OwnExit.reason(limits.shortage(), stuck.reasonToExit()) : null);
+  }
+
+  /** Adds what is exhausted, and the wish to exit. It never blocks. */
+  OwnProbes report(OwnProbes.Builder probes) {
+    limits.shortage().ifPresent(one -> probes.setExhaustion(one.evidence()));
+    exit.addTo(probes);
+    return probes.build();
   }
 
   /** Notes the attempts that have tasks here. It never blocks. */
   void hosts(List<HostedAttempt> attempts) {
     run.hosts(attempts);
+    hosted = attempts;
     jobs = attempts.stream().map(HostedAttempt::getJobId).collect(Collectors.toSet());
   }
 
@@ -105,9 +121,8 @@ final class ProcessWatch {
     return warnings;
   }
 
-  /** Returns a future that completes when the agent should exit to end a cancelled task. */
-  CompletableFuture<StuckTasks.Overdue> overdue() {
-    return overdue;
+  OwnExit exit() {
+    return exit;
   }
 
   HeapWatch heap() {

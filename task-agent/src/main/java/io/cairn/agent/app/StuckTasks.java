@@ -96,6 +96,7 @@ final class StuckTasks {
     long now = millis.getAsLong();
     outageMillis = outage ? now : outageMillis;
     Map<Long, CodeWarning> warnings = new TreeMap<>();
+    Overdue found = null;
     for (Map.Entry<Abandoned, Long> entry : List.copyOf(cancelledMillis.entrySet())) {
       Abandoned left = entry.getKey();
       Thread thread = left.alive().findFirst().orElse(null);
@@ -110,13 +111,14 @@ final class StuckTasks {
       if (left.timeoutMillis > 0
           && now - Math.max(entry.getValue(), outageMillis) >= left.timeoutMillis) {
         left.whenOverdue.run();
-        if (supervised && overdue == null) {
-          overdue =
+        if (supervised && found == null) {
+          found =
               new Overdue(
                   left.jobId, left.attempt, warning.getWhy().lines().findFirst().orElseThrow());
         }
       }
     }
+    overdue = found;
     return List.copyOf(warnings.values());
   }
 

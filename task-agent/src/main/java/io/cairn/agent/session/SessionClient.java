@@ -332,6 +332,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
         members(message.getHeartbeatReply().getMembersList());
         listener.questions(message.getHeartbeatReply().getPlansList());
         listener.probeLinks(message.getHeartbeatReply().getProbedPeersList());
+        listener.healthOrders(message.getHeartbeatReply());
         listener.taps(message.getHeartbeatReply().getTapsList());
         listener.statistics(message.getHeartbeatReply().getStatisticsList());
         listener.keyQuestions(message.getHeartbeatReply().getKeysList());

@@ -8,6 +8,7 @@ import io.cairn.protocol.v1.CodeWarning;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.FailedLink;
 import io.cairn.protocol.v1.Follow;
+import io.cairn.protocol.v1.HeartbeatReply;
 import io.cairn.protocol.v1.HostedAttempt;
 import io.cairn.protocol.v1.JobCopies;
 import io.cairn.protocol.v1.JobLine;
@@ -219,6 +220,9 @@ public interface SessionListener {
 
   /** Names all agents whose links this agent is to probe. */
   default void probeLinks(List<ProbedPeer> peers) {}
+
+  /** Passes on whether the agent may exit, and which coordinators it is to probe. */
+  default void healthOrders(HeartbeatReply reply) {}
 
   /** Called when the leader has answered a heartbeat, and has sent the views of all hosted jobs. */
   default void answered() {}

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.leader.agents.AgentLiveness;
+import io.cairn.coordinator.leader.agents.AgentSigns;
 import io.cairn.coordinator.leader.agents.KeptSnapshots;
 import io.cairn.coordinator.leader.loop.Reconciler;
 import io.cairn.coordinator.leader.placement.Preparer;
@@ -69,7 +70,8 @@ public final class SteppedLeader implements ReplicatedState {
       }
     }
     var heartbeat =
-        new AgentLiveness.Reported(0, false, KeptSnapshots.NONE, Map.of(), fetched, Map.of());
+        new AgentLiveness.Reported(
+            0, false, KeptSnapshots.NONE, Map.of(), fetched, AgentSigns.NONE);
     LeaderView view =
         new LeaderView(
             state,

@@ -109,7 +109,7 @@ public final class Dispatch {
     once(JobEvent.MoveJob.class, "move", ofJob(MoveRules::move));
     once(JobEvent.RescaleJob.class, Requests.RESCALE, ofJob(RescaleRules::rescale));
     once(VersionEvent.UpgradeJob.class, "upgrade", ofJob(UpgradeRules::upgrade));
-    once(JobEvent.RestartJob.class, "restart", ofJob(AttemptFailures::restart));
+    once(JobEvent.RestartJob.class, Requests.RESTART, ofJob(AttemptFailures::restart));
     once(JobEvent.SettingsChanged.class, "settings", ofJob(SettingsRules::change));
     once(JobEvent.BadRecordsOverridden.class, "bad-records", ofJob(BadRecordRules::override));
     once(

@@ -4,6 +4,7 @@ import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.Outcome;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -60,6 +61,11 @@ public interface ReplicatedState extends AutoCloseable {
    * @return false if this replica is not the leader or has no peer to ask
    */
   boolean transferLeadership();
+
+  /** Works like {@link #transferLeadership}, but passes over the coordinators with these ids. */
+  default boolean transferLeadershipExcept(Set<String> ids) {
+    return transferLeadership();
+  }
 
   /**
    * Gives the timeline the reason for the next transfer, as words that continue "c1 handed over".

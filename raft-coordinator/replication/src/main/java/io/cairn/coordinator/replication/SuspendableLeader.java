@@ -5,6 +5,7 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.Outcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -133,6 +134,11 @@ public final class SuspendableLeader implements ReplicatedState {
   @Override
   public boolean transferLeadership() {
     return replica.transferLeadership();
+  }
+
+  @Override
+  public boolean transferLeadershipExcept(Set<String> ids) {
+    return replica.transferLeadershipExcept(ids);
   }
 
   @Override

@@ -113,6 +113,16 @@ public final class AgentKills {
     }
   }
 
+  /** Records that the jobs of a living process have used up something that they share. */
+  public synchronized void isExhausted(AgentKill evidence, ClusterState state) {
+    put(heardNanos, evidence.process(), nanoClock.getAsLong());
+    if (!KillRules.isGone(state, evidence.process())) {
+      Row row = merge(evidence, state);
+      row.settled = false;
+      row.logged = null;
+    }
+  }
+
   /** Records that a process is alive and has enough memory, or is stopping in good order. */
   public synchronized void isSafe(Placement process) {
     put(heardNanos, process, nanoClock.getAsLong());
@@ -168,8 +178,8 @@ public final class AgentKills {
   }
 
   /**
-   * Returns the kills of processes that are gone in this state, oldest first. The leader asks in
-   * each turn, so that a kill loses its suspects as soon as one of them is held.
+   * Returns the kills of processes that are gone in this state or exhausted, oldest first. The
+   * leader asks in each turn, so that a kill loses its suspects as soon as one of them is held.
    */
   public synchronized List<Recent> in(ClusterState state) {
     long now = nanoClock.getAsLong();
@@ -178,7 +188,11 @@ public final class AgentKills {
             row -> TimeUnit.NANOSECONDS.toMillis(now - row.nanos) > AgentKill.REMEMBERED_MILLIS);
     List<Row> gone = gone(state);
     List<Recent> kills = new ArrayList<>();
-    for (Row row : gone) {
+    for (Row row : rows.values()) {
+      if (row.evidence.cause() != AgentKill.Cause.RESOURCES
+          && !KillRules.isGone(state, row.evidence.process())) {
+        continue;
+      }
       row.settled |= isSettled(state, row);
       if (!row.outage && !row.evidence.proven() && now - row.nanos < OUTAGE_KNOWN.toNanos()) {
         row.outage = wasLostWithAnother(state, row.evidence, gone);

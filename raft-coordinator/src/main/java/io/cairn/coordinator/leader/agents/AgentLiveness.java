@@ -1,11 +1,9 @@
 package io.cairn.coordinator.leader.agents;
 
-import io.cairn.coordinator.state.member.Symptom;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Incarnation;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.process.Patience;
-import io.cairn.process.health.Reading;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +46,7 @@ public final class AgentLiveness {
    * @param kept the snapshots that its own tasks have left on its disk
    * @param copies its copies of snapshots whose tasks run elsewhere
    * @param fetched for each job, the id of the upgrade whose jars the agent has fetched
-   * @param probes the results of its own probes
+   * @param signs the signs of its health
    */
   public record Reported(
       int stuckTasks,
@@ -56,7 +54,7 @@ public final class AgentLiveness {
       KeptSnapshots kept,
       Map<JobId, Map<TaskKey, TaskCopy>> copies,
       Map<JobId, Long> fetched,
-      Map<Symptom, Reading> probes) {
+      AgentSigns signs) {
 
     /**
      * Creates the status of an agent that has no probes, and has fetched no jars for an upgrade.
@@ -66,7 +64,7 @@ public final class AgentLiveness {
         boolean diskFull,
         KeptSnapshots kept,
         Map<JobId, Map<TaskKey, TaskCopy>> copies) {
-      this(stuckTasks, diskFull, kept, copies, Map.of(), Map.of());
+      this(stuckTasks, diskFull, kept, copies, Map.of(), AgentSigns.NONE);
     }
 
     /** Creates the status of an agent that has no copies. */
@@ -268,6 +266,22 @@ public final class AgentLiveness {
   public Optional<Contact> of(AgentId agent, Incarnation incarnation) {
     return Optional.ofNullable(rows.get(agent))
         .filter(row -> row.incarnation().equals(incarnation));
+  }
+
+  /**
+   * Returns the percentage, rounded up, of the connected agents that cannot reach a coordinator.
+   */
+  public int unreachedPercent(String coordinator) {
+    int all = 0;
+    int cutOff = 0;
+    for (Map.Entry<AgentId, Contact> row : rows.entrySet()) {
+      Reported last = reported(row.getKey(), row.getValue().incarnation());
+      if (last != null && row.getValue().connected()) {
+        all++;
+        cutOff += last.signs().unreachable().contains(coordinator) ? 1 : 0;
+      }
+    }
+    return all == 0 ? 0 : (100 * cutOff + all - 1) / all;
   }
 
   /** Returns the number of agents that have a session. */

@@ -3,11 +3,8 @@ package io.cairn.coordinator.leader.agents;
 import io.cairn.coordinator.progress.TaskCounters;
 import io.cairn.coordinator.progress.TaskPace;
 import io.cairn.coordinator.protocol.value.CheckpointId;
-import io.cairn.coordinator.sickness.Finding;
 import io.cairn.coordinator.state.model.AgentKill;
-import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.JobId;
 import java.util.Collections;
 import java.util.List;
@@ -16,8 +13,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The upload errors, connection failures and counters of tasks that agents report in their
- * heartbeats, and the leader's own trouble with the blob store. Implementations are thread-safe.
+ * The upload errors, kills and counters of tasks that agents report in their heartbeats, and the
+ * leader's own trouble with the blob store. Implementations are thread-safe.
  */
 @FunctionalInterface
 public interface AgentTroubles {
@@ -35,23 +32,10 @@ public interface AgentTroubles {
     return "";
   }
 
-  /** Returns the links of this agent that fail, by the agent at their other end. */
-  default Map<AgentId, FailedLinks.Link> unreachable(AgentState from, ClusterState state) {
-    return Map.of();
-  }
-
-  /** Returns the bytes that the task has uploaded so far for this checkpoint. */
-  default long uploaded(JobId job, CheckpointId checkpoint, int task) {
-    return 0;
-  }
-
   /** Returns the job's tasks that are stuck in the job's code, by task number. */
   default Map<Integer, TaskCounters> stuckIn(JobId job) {
     return Map.of();
   }
-
-  /** Receives what the leader has made of the reports, for the alarms. */
-  default void judged(List<Finding> findings) {}
 
   /** Returns the recent ends of agents that a job may have caused, oldest first. */
   default List<AgentKills.Recent> killsIn(ClusterState state) {

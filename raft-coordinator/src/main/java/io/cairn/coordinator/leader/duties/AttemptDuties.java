@@ -19,6 +19,8 @@ import io.cairn.coordinator.state.model.AttemptState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.rules.Requests;
+import io.cairn.coordinator.state.rules.attempts.HoldRules;
 import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.value.AgentId;
 import java.util.HashSet;
@@ -82,8 +84,7 @@ public final class AttemptDuties {
   private static void start(Plan.Builder plan, JobState job, List<Placement> placement) {
     Event event =
         job.status() == JobStatus.HELD
-            ? new JobEvent.RestartJob(
-                "copy-" + job.id() + "-" + job.attemptNumber(), job.id(), "cairn")
+            ? new JobEvent.RestartJob(HoldRules.copyRequest(job), job.id(), "cairn")
             : new JobEvent.StartAttempt(
                 job.id(), job.attemptNumber(), job.newestCompleted(), placement);
     if (plan.offer(new Action.Propose(ActionKey.of(ActionKey.Kind.START, job.id()), event))) {
@@ -115,7 +116,8 @@ public final class AttemptDuties {
    */
   private static Optional<List<Placement>> place(
       LeaderView view, JobState job, List<AgentState> present, boolean kept) {
-    return kept && (job.status() == JobStatus.HELD || job.files().missing().size() > 0)
+    boolean forCopy = Requests.isRestartAnswered(view.state(), HoldRules.copyRequest(job));
+    return kept && (job.status() == JobStatus.HELD || forCopy || job.files().missing().size() > 0)
         ? placeOn(view, job, present)
         : view.diagnosis().place(job.id(), present, agents -> placeOn(view, job, agents));
   }

@@ -15,17 +15,17 @@ import java.util.List;
  * Declares agents lost when their leases have expired, which means that they have been silent for
  * too long. An agent whose process is known to be dead is declared lost at once.
  *
- * <p>If fewer than half of the agents are in contact, the leader suspects its own network. It then
- * transfers the leadership before it declares any agent lost. A new leader that has not heard from
- * any agent also waits before it declares agents lost, for at most {@code
+ * <p>If fewer than half of the agents that may be alive are in contact, the leader suspects its own
+ * network. It then transfers the leadership before it declares any agent lost. A new leader that
+ * has not heard from any agent also waits before it declares agents lost, for at most {@code
  * LeaderSettings.longestLeaseMillis}.
  */
 public final class LeaseDuties {
-  /**
-   * If the cluster has this many agents or fewer, the leader never suspects its own network when
-   * agents fall silent.
-   */
+  /** Among so few agents, the silence of one says nothing about the leader's network. */
   private static final int FEW_AGENTS = 2;
+
+  /** A new leader gives so few agents at least this long to find it, before it hands over. */
+  private static final long FIRST_CONTACT_MILLIS = 10_000;
 
   private LeaseDuties() {}
 
@@ -51,7 +51,13 @@ public final class LeaseDuties {
     if (!isMinority(registered - silent.size() - dead.size(), registered)) {
       dead.forEach(agent -> declareLost(plan, agent, view.leaseMillis()));
     }
-    if (isMinority(registered - silent.size(), registered) && view.mayHandOver()) {
+    int heard = registered - silent.size() - dead.size();
+    int unheard = (int) silent.stream().filter(one -> !view.dead().contains(one.id())).count();
+    boolean reachesNobody =
+        heard == 0
+            && unheard > 0
+            && (view.graceMillis() == 0 || view.nowMillis() >= FIRST_CONTACT_MILLIS);
+    if ((reachesNobody || isMinority(heard, heard + unheard)) && view.mayHandOver()) {
       plan.offer(new Action.HandOver(ActionKey.of(ActionKey.Kind.HAND_OVER)));
       return;
     }

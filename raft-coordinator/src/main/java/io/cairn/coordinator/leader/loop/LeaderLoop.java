@@ -4,10 +4,12 @@ import io.cairn.coordinator.leader.agents.AgentLiveness;
 import io.cairn.coordinator.leader.agents.AgentTroubles;
 import io.cairn.coordinator.leader.placement.CopyBoard;
 import io.cairn.coordinator.leader.placement.Preparer;
+import io.cairn.coordinator.leader.plan.Diagnosis;
 import io.cairn.coordinator.leader.plan.LeaderMemory;
 import io.cairn.coordinator.leader.plan.LeaderView;
 import io.cairn.coordinator.leader.plan.Plan;
 import io.cairn.coordinator.leader.sickness.Examiner;
+import io.cairn.coordinator.leader.sickness.HealthBoard;
 import io.cairn.coordinator.leader.store.RefusedDeletions;
 import io.cairn.coordinator.leader.store.StoreThreads;
 import io.cairn.coordinator.leader.store.StoreWork;
@@ -60,6 +62,7 @@ public final class LeaderLoop implements AutoCloseable {
   private AgentTroubles troubles = AgentTroubles.NONE;
   private RefusedDeletions deletions = new RefusedDeletions(System::nanoTime);
   private CopyBoard board = new CopyBoard();
+  private HealthBoard health = new HealthBoard();
   private int practices;
   private long practisedNanos;
 
@@ -91,8 +94,8 @@ public final class LeaderLoop implements AutoCloseable {
   }
 
   /**
-   * Sets the object that the loop asks for the agents' upload errors and connection failures. This
-   * method must be called before {@link #start}.
+   * Sets the object that the loop asks for the agents' upload errors and kills. This method must be
+   * called before {@link #start}.
    */
   public void ask(AgentTroubles known) {
     troubles = known;
@@ -107,11 +110,12 @@ public final class LeaderLoop implements AutoCloseable {
   }
 
   /**
-   * Sets the board on which the loop publishes which agents are to copy which state. This method
-   * must be called before {@link #start}.
+   * Sets the boards on which the loop publishes which agents are to copy which state, and its
+   * diagnosis. This method must be called before {@link #start}.
    */
-  public void publishOn(CopyBoard shared) {
+  public void publishOn(CopyBoard shared, HealthBoard judged) {
     board = shared;
+    health = judged;
   }
 
   /**
@@ -278,7 +282,7 @@ public final class LeaderLoop implements AutoCloseable {
         new LeaderViewBuilder(liveness, replicated::lateness, troubles, nanoClock, settings);
     Examiner examiner = new Examiner(settings.selfHealing(), work::testWrite);
     LeaderTerm.Sources sources =
-        new LeaderTerm.Sources(views, examiner, new Preparer(board), deletions);
+        new LeaderTerm.Sources(views, examiner, new Preparer(board), deletions, health);
     leading = new LeaderTerm(term, replicated, work, sources, transfers, mailbox);
   }
 
@@ -287,6 +291,7 @@ public final class LeaderLoop implements AutoCloseable {
       leading.stop();
       leading = null;
       board.clear();
+      health.publish(Diagnosis.NONE);
     }
   }
 }

@@ -7,6 +7,7 @@ import io.cairn.coordinator.leader.plan.LeaderMemory;
 import io.cairn.coordinator.leader.plan.LeaderView;
 import io.cairn.coordinator.leader.plan.Plan;
 import io.cairn.coordinator.leader.sickness.Examiner;
+import io.cairn.coordinator.leader.sickness.HealthBoard;
 import io.cairn.coordinator.leader.store.RefusedDeletions;
 import io.cairn.coordinator.leader.store.StoreWork;
 import io.cairn.coordinator.protocol.CheckpointStatus;
@@ -40,6 +41,7 @@ public final class LeaderTerm implements Action.Cases<CompletableFuture<List<Out
   private final StoreWork work;
   private final LeaderViewBuilder views;
   private final Examiner examiner;
+  private final HealthBoard health;
   private final Preparer preparer;
   private final RefusedDeletions deletions;
   private final LeadershipTransfers transfers;
@@ -47,13 +49,18 @@ public final class LeaderTerm implements Action.Cases<CompletableFuture<List<Out
   private final OldLogCheck oldLog;
   private LeaderMemory memory = LeaderMemory.EMPTY;
   private long leaseMillis;
+  private boolean hasReachedAgents;
   private ClusterState planned = ClusterState.empty();
   private long lastHousekeepingMillis;
   private volatile boolean stopped;
 
   /** The sources of what the leader knows besides the replicated state. */
   public record Sources(
-      LeaderViewBuilder views, Examiner examiner, Preparer preparer, RefusedDeletions deletions) {}
+      LeaderViewBuilder views,
+      Examiner examiner,
+      Preparer preparer,
+      RefusedDeletions deletions,
+      HealthBoard health) {}
 
   public LeaderTerm(
       Term term,
@@ -67,6 +74,7 @@ public final class LeaderTerm implements Action.Cases<CompletableFuture<List<Out
     this.work = work;
     this.views = sources.views();
     this.examiner = sources.examiner();
+    this.health = sources.health();
     this.preparer = sources.preparer();
     this.deletions = sources.deletions();
     this.transfers = transfers;
@@ -97,6 +105,10 @@ public final class LeaderTerm implements Action.Cases<CompletableFuture<List<Out
     LeaderView seen = views.look(latest, transfers.mayTry());
     leaseMillis = seen.leaseMillis();
     LeaderView judged = seen.with(examiner.update(seen));
+    health.publish(judged.diagnosis());
+    hasReachedAgents |=
+        2 * seen.agents().values().stream().filter(LeaderView.Seen::connected).count()
+            > seen.agents().size();
     LeaderView view = judged.with(preparer.update(judged));
     memory = memory.withGraces(view);
     Plan plan = Reconciler.plan(view, memory);
@@ -219,7 +231,7 @@ public final class LeaderTerm implements Action.Cases<CompletableFuture<List<Out
         .log(
             "term {}: fewer than half of the agents are in contact; transferring the leadership",
             term);
-    if (transfers.handOver()) {
+    if (transfers.handOver(hasReachedAgents)) {
       views.handsOver();
       return CompletableFuture.completedFuture(List.of());
     }

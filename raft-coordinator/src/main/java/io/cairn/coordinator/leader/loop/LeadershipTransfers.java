@@ -1,6 +1,9 @@
 package io.cairn.coordinator.leader.loop;
 
 import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.coordinator.state.member.LeaderChange;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -13,6 +16,8 @@ import java.util.function.LongSupplier;
 public final class LeadershipTransfers {
   /** The pause between two transfers, as a multiple of the agents' lease. */
   private static final long PAUSE_LEASES = 20;
+
+  private static final String REASON = "because it reached fewer than half of the agents";
 
   private final ReplicatedState replicated;
   private final long pauseMillis;
@@ -31,11 +36,25 @@ public final class LeadershipTransfers {
     return !tried || since >= pauseMillis;
   }
 
-  /** Requests a transfer. Returns whether another coordinator was asked to take over. */
-  boolean handOver() {
-    replicated.explainHandover("because it reached fewer than half of the agents");
+  /**
+   * Requests a transfer. Returns whether another coordinator was asked to take over.
+   *
+   * @param hasReachedAgents whether this leader has had the agents. If it has not, it passes over
+   *     the coordinators that have just handed over for the same reason
+   */
+  boolean handOver(boolean hasReachedAgents) {
+    replicated.explainHandover(REASON);
     tried = true;
     lastNanos = nanoClock.getAsLong();
-    return replicated.transferLeadership();
+    Set<String> failed = new HashSet<>();
+    for (LeaderChange change : replicated.state().members().leaders().descendingValues()) {
+      failed.add(change.leader());
+      if (hasReachedAgents || !change.cause().contains(REASON)) {
+        break;
+      }
+    }
+    return failed.size() < 2
+        ? replicated.transferLeadership()
+        : replicated.transferLeadershipExcept(failed);
   }
 }

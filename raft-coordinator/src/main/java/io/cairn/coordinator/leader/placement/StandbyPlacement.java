@@ -107,9 +107,7 @@ final class StandbyPlacement {
     this.view = view;
 
     for (AgentState agent : view.state().agents().values()) {
-      if (agent.mayHostMore()
-          && agent.pool().equals(pool)
-          && view.diagnosis().suitsStandbys(agent)) {
+      if (agent.mayHostMore() && agent.pool().equals(pool)) {
         candidates.put(agent.id(), new Candidate(agent, used.getOrDefault(agent.id(), 0)));
       }
     }
@@ -221,9 +219,9 @@ final class StandbyPlacement {
       }
     }
     for (Chain chain : open) {
-      Candidate standby = leastLoaded(chain.owner(), true);
+      Candidate standby = leastLoaded(chain, true);
       standby = standby != null ? standby : known(chain, false);
-      standby = standby != null ? standby : leastLoaded(chain.owner(), false);
+      standby = standby != null ? standby : leastLoaded(chain, false);
       if (standby != null) {
         note(chosen, chain, standby);
       }
@@ -240,30 +238,39 @@ final class StandbyPlacement {
   private @Nullable Candidate known(Chain chain, boolean elsewhere) {
     for (AgentId agent : chain.known()) {
       Candidate candidate = candidates.get(agent);
-      if (candidate != null && fits(candidate, chain.owner(), elsewhere)) {
+      if (candidate != null
+          && fits(candidate, chain.owner(), elsewhere)
+          && suits(candidate, chain)) {
         return candidate;
       }
     }
     return null;
   }
 
-  private @Nullable Candidate leastLoaded(AgentState owner, boolean elsewhere) {
+  private @Nullable Candidate leastLoaded(Chain chain, boolean elsewhere) {
+    AgentState owner = chain.owner();
     Map.Entry<AgentId, Boolean> search = Map.entry(owner.id(), elsewhere);
     if (fruitless.contains(search)) {
       return null;
     }
     Candidate best = null;
+    boolean anyFits = false;
     for (Candidate candidate : candidates.values()) {
       if ((best == null || candidate.load < best.load)
           && fits(candidate, owner, elsewhere)
           && view.isPresent(candidate.agent)) {
-        best = candidate;
+        anyFits = true;
+        best = suits(candidate, chain) ? candidate : best;
       }
     }
-    if (best == null) {
+    if (!anyFits) {
       fruitless.add(search);
     }
     return best;
+  }
+
+  private boolean suits(Candidate candidate, Chain chain) {
+    return view.diagnosis().suitsStandbys(candidate.agent, chain.job());
   }
 
   private static boolean fits(Candidate candidate, AgentState owner, boolean elsewhere) {

@@ -31,6 +31,7 @@ public record ActionKey(Kind kind, String subject) {
     EXCLUDE,
     READMIT,
     EVICT,
+    REMARK,
     LOG_KILL,
     VERSION
   }

@@ -4,23 +4,53 @@ import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.value.AgentId;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
-/** Says whether a running job has somewhere to go. This class has no side effects. */
+/**
+ * Says whether a running job has a better place to go to, by the ranking in the {@link Diagnosis}.
+ * This class has no side effects.
+ */
 public final class Destinations {
   private Destinations() {}
 
-  /** Returns whether the job fits on the agents that are neither drained nor excluded. */
+  /** Returns whether the job fits on agents without a measured fault. A drain needs no more. */
   public static boolean hasRoomElsewhere(Plan.Builder plan, JobState job) {
-    LeaderView view = plan.view();
-    Map<AgentId, Integer> taken = view.takenExcept(job.id());
+    return fits(plan, job, below(plan.view(), job, Diagnosis.Standing.FAULTY, agent -> true));
+  }
+
+  /**
+   * Returns whether a restart would take the job to a better place than this agent. Such a place
+   * ranks higher, passes all its probes, and has the proof that the caller demands.
+   */
+  public static boolean hasBetterPlace(
+      Plan.Builder plan, JobState job, AgentState from, Predicate<AgentState> proof) {
+    Diagnosis diagnosis = plan.view().diagnosis();
+    List<AgentState> better =
+        below(
+            plan.view(),
+            job,
+            from.isDraining() ? Diagnosis.Standing.FAULTY : diagnosis.standing(from, job.id()),
+            agent -> !diagnosis.troubled().contains(agent.id()) && proof.test(agent));
+    return fits(plan, job, plan.suspects().permitted(job, better));
+  }
+
+  private static List<AgentState> below(
+      LeaderView view, JobState job, Diagnosis.Standing limit, Predicate<AgentState> wanted) {
+    return view.available(job).stream()
+        .filter(agent -> view.diagnosis().standing(agent, job.id()).compareTo(limit) < 0)
+        .filter(wanted)
+        .toList();
+  }
+
+  private static boolean fits(Plan.Builder plan, JobState job, List<AgentState> agents) {
+    Map<AgentId, Integer> taken = plan.view().takenExcept(job.id());
     long free = 0;
-    for (AgentState agent : view.available(job)) {
-      if (!agent.bars(job.id())) {
-        free += Math.max(0, agent.slots() - taken.getOrDefault(agent.id(), 0));
-      }
+    for (AgentState agent : agents) {
+      free += Math.max(0, agent.slots() - taken.getOrDefault(agent.id(), 0));
     }
     return Math.min(free, plan.shares().availableTo(job))
-        >= Slots.needed(view.state(), job.spec().graph());
+        >= Slots.needed(plan.view().state(), job.spec().graph());
   }
 }

@@ -12,6 +12,7 @@ import io.cairn.coordinator.state.value.JobId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -22,22 +23,39 @@ import java.util.function.Function;
  * @param links the links that fail
  * @param healthyMillis for each agent, how long this leader has seen all its probes pass
  * @param stuck the tasks that are stuck in their job's code, by job and task number
+ * @param troubled the agents of which some probe is in trouble, however briefly
+ * @param exits for each process that wishes to exit, why it must wait, or else an empty string
+ * @param drainedMillis when this leader first saw each drain, by the clock in the replicated state
  */
 public record Diagnosis(
     boolean acts,
     Map<AgentId, List<Finding>> findings,
     List<Evidence.Link> links,
     Map<AgentId, Long> healthyMillis,
-    Map<JobId, Map<Integer, TaskCounters>> stuck) {
-  public static final Diagnosis NONE = new Diagnosis(true, Map.of(), List.of(), Map.of(), Map.of());
+    Map<JobId, Map<Integer, TaskCounters>> stuck,
+    Set<AgentId> troubled,
+    Map<Placement, String> exits,
+    Map<AgentId, Long> drainedMillis) {
+  public static final Diagnosis NONE =
+      new Diagnosis(true, Map.of(), List.of(), Map.of(), Map.of(), Set.of(), Map.of(), Map.of());
 
-  /** How well an agent suits a job. The best comes first. */
+  /**
+   * How well an agent suits a job. The best comes first. Placement, standbys, drains and evictions
+   * all use this ranking.
+   */
   enum Standing {
     HEALTHY,
     FULL,
     DOUBTFUL,
-    BARRED_FOR_THE_JOB,
-    EXCLUDED
+    /** It is excluded, but only on suspicion, or its probes pass again. */
+    SUSPECTED,
+    /** It has measured a fault of its own. */
+    FAULTY
+  }
+
+  /** Returns whether this process may exit by its own choice now. */
+  public boolean mayExit(Placement process) {
+    return "".equals(exits.get(process));
   }
 
   public List<Finding> of(AgentState agent) {
@@ -45,25 +63,42 @@ public record Diagnosis(
   }
 
   Standing standing(AgentState agent, JobId job) {
-    if (agent.bars(job)) {
-      return agent.isExcluded() ? Standing.EXCLUDED : Standing.BARRED_FOR_THE_JOB;
+    Standing standing = agent.bars(job) ? Standing.SUSPECTED : Standing.HEALTHY;
+    Exclusion exclusion = agent.exclusion(Exclusion.ALL_JOBS);
+    if (exclusion != null
+        && exclusion.isActive()
+        && exclusion.symptom().isProbed()
+        && !healthyMillis.containsKey(agent.id())) {
+      return Standing.FAULTY;
     }
-    Standing standing = Standing.HEALTHY;
     for (Finding finding : of(agent)) {
-      if (finding.symptom() == Symptom.SPACE) {
-        standing = Standing.FULL;
-      } else if (finding.grade() != Finding.Grade.SHARED
-          && (acts || finding.symptom() == Symptom.LINKS)
-          && (finding.job() == Exclusion.ALL_JOBS || finding.job() == job.value())) {
-        return Standing.DOUBTFUL;
-      }
+      Standing own = standing(finding, job);
+      standing = own.compareTo(standing) > 0 ? own : standing;
     }
     return standing;
   }
 
-  /** Returns whether an agent may keep copies. A mere doubt does not make it drop them. */
-  public boolean suitsStandbys(AgentState agent) {
-    return !agent.isExcluded()
+  private Standing standing(Finding finding, JobId job) {
+    if (finding.symptom() == Symptom.SPACE) {
+      return Standing.FULL;
+    }
+    if ((!acts && finding.symptom() != Symptom.LINKS)
+        || (finding.job() != Exclusion.ALL_JOBS && finding.job() != job.value())) {
+      return Standing.HEALTHY;
+    }
+    if (finding.isFault()) {
+      return Standing.FAULTY;
+    }
+    // A trouble that no peer lacks is no reason to leave the agent that has the job's state.
+    return finding.grade() == Finding.Grade.SHARED
+            || (finding.symptom().isProbed() && finding.better().isEmpty())
+        ? Standing.HEALTHY
+        : Standing.DOUBTFUL;
+  }
+
+  /** Returns whether an agent may keep a job's copies. A mere doubt does not make it drop them. */
+  public boolean suitsStandbys(AgentState agent, JobId job) {
+    return standing(agent, job).compareTo(Standing.SUSPECTED) < 0
         && of(agent).stream().noneMatch(finding -> finding.symptom() == Symptom.SPACE);
   }
 

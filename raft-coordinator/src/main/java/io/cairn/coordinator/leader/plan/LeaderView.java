@@ -1,6 +1,7 @@
 package io.cairn.coordinator.leader.plan;
 
 import io.cairn.coordinator.leader.agents.AgentLiveness;
+import io.cairn.coordinator.leader.agents.AgentSigns;
 import io.cairn.coordinator.leader.agents.AgentTroubles;
 import io.cairn.coordinator.leader.agents.KeptSnapshots;
 import io.cairn.coordinator.leader.agents.TaskCopy;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param leaseMillis how long an agent may stay silent before it is declared lost
  * @param graceMillis the remaining grace period, during which a new leader declares no agent lost
  * @param mayHandOver whether the leadership may be transferred; false if that was tried recently
- * @param troubles the upload errors and connection failures that agents report
+ * @param troubles the upload errors, kills and counters of tasks that agents report
  * @param preparations the standbys, and the moves that are being prepared
  * @param diagnosis the judgement of the agents' health
  */
@@ -119,6 +120,11 @@ public record LeaderView(
 
   public Seen seen(AgentState agent) {
     return agents.getOrDefault(agent.id(), Seen.NEVER);
+  }
+
+  /** Returns the signs of the agent's health, from its last heartbeat. */
+  public AgentSigns signs(AgentState agent) {
+    return seen(agent).reported().signs();
   }
 
   /**

@@ -1,11 +1,16 @@
 package io.cairn.coordinator.leader.plan;
 
 import io.cairn.coordinator.leader.agents.AgentKills;
+import io.cairn.coordinator.leader.agents.AgentSigns;
+import io.cairn.coordinator.protocol.AbortReason;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.state.member.Symptom;
 import io.cairn.coordinator.state.model.AgentKill;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.rules.agents.KillRules;
 import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.JobId;
@@ -31,8 +36,9 @@ import java.util.function.Predicate;
  * other suspects. A job is guilty when its last {@link #KILLS} kills have no other job in common.
  * The kills of one attempt count as one.
  *
- * <p>After one kill, no job waits for an agent of its own, because a single kill may be an
- * accident. This class has no side effects.
+ * <p>An agent that its jobs have exhausted counts as killed, although it may live on. A suspect
+ * waits rather than go to an agent that has sound jobs. It does not after a single kill of another
+ * kind, which may be an accident. This class has no side effects.
  */
 public final class Suspects {
   public static final int KILLS = 3;
@@ -46,6 +52,9 @@ public final class Suspects {
   /** A slower leak needs a longer turn to show itself, but no suspect waits longer than this. */
   static final long LONGEST_WAIT_MILLIS = 300_000;
 
+  /** An exhaustion that no restart ends convicts its only suspect after this time. */
+  private static final long EXHAUSTED_MILLIS = 30_000;
+
   private final LeaderView view;
 
   /** The kills of each suspect, oldest first. */
@@ -58,10 +67,36 @@ public final class Suspects {
     this.view = view;
     List<AgentKills.Recent> all =
         view.state().hasLevel(RuleLevel.AGENT_KILLS)
-            ? view.troubles().killsIn(view.state())
+            ? view.troubles().killsIn(view.state()).stream()
+                .filter(one -> view.diagnosis().acts() || !isExhaustion(one))
+                .toList()
             : List.of();
     kills = bySuspect(all, cause -> cause != AgentKill.Cause.TASK);
     exits = bySuspect(all, cause -> cause == AgentKill.Cause.TASK);
+  }
+
+  private static boolean isExhaustion(AgentKills.Recent recent) {
+    return recent.kill().cause() == AgentKill.Cause.RESOURCES;
+  }
+
+  /** Returns whether the job neither runs nor completes its checkpoints as it should. */
+  public static boolean suffers(JobState job) {
+    for (CheckpointState last : job.checkpoints().all().descendingValues()) {
+      if (job.status() == JobStatus.RUNNING && !last.status().isUnfinished()) {
+        AbortReason abort = last.abort();
+        return abort != null && (abort.isFailure() || job.budget().failuresInRow() > 0);
+      }
+    }
+    return job.status() != JobStatus.RUNNING || job.budget().failuresInRow() > 0;
+  }
+
+  /** Returns the signs of a killed process, which has none unless it lives on. */
+  private AgentSigns signsOf(AgentKills.Recent recent) {
+    Placement process = recent.kill().process();
+    AgentState agent = view.state().agent(process.agent());
+    return agent == null || KillRules.isGone(view.state(), process)
+        ? AgentSigns.NONE
+        : view.signs(agent);
   }
 
   private static SortedMap<JobId, List<AgentKills.Recent>> bySuspect(
@@ -91,6 +126,20 @@ public final class Suspects {
       return Optional.of(evidence(caused, " of this job"));
     }
     List<AgentKills.Recent> own = kills.getOrDefault(job.id(), List.of());
+    for (AgentKills.Recent recent : own) {
+      AgentSigns signs = signsOf(recent);
+      if (signs.probe(Symptom.RESOURCES).failingMillis() >= EXHAUSTED_MILLIS
+          && signs.exit() == null
+          && recent.kill().suspects().size() == 1
+          && suffers(job)) {
+        return Optional.of(
+            "agent %s %s, and only this job can have used it up: %s"
+                .formatted(
+                    recent.kill().process().agent(),
+                    recent.kill().cause().what(),
+                    recent.kill().why()));
+      }
+    }
     return own.size() < KILLS || tiedWith(own).size() > 1
         ? Optional.empty()
         : Optional.of(evidence(own, ", and only this job ran on all of them"));
@@ -105,8 +154,13 @@ public final class Suspects {
   /** Returns for how much longer the job may wait for agents of its own. */
   private long patienceMillis(JobState job) {
     List<AgentKills.Recent> own = kills.getOrDefault(job.id(), List.of());
-    if (own.size() < 2) {
+    if (own.isEmpty() || (own.size() == 1 && !isExhaustion(own.get(0)))) {
       return 0;
+    }
+    AgentKills.Recent last = own.get(own.size() - 1);
+    long exhaustedMillis = signsOf(last).probe(Symptom.RESOURCES).failingMillis();
+    if (exhaustedMillis > 0) {
+      return Math.max(0, LONGEST_WAIT_MILLIS - exhaustedMillis);
     }
     long shortestGap = Long.MAX_VALUE;
     for (int i = 1; i < own.size(); i++) {
@@ -116,7 +170,29 @@ public final class Suspects {
         shortestGap >= LONGEST_WAIT_MILLIS
             ? WAIT_MILLIS
             : Math.max(WAIT_MILLIS, Math.min(LONGEST_WAIT_MILLIS, shortestGap * 3 / 2));
-    return Math.max(0, turn - own.get(own.size() - 1).agoMillis());
+    return Math.max(0, turn - last.agoMillis());
+  }
+
+  /** Returns those of the agents to which the job may go now. */
+  List<AgentState> permitted(JobState job, List<AgentState> agents) {
+    return patienceMillis(job) > 0 ? withoutSoundJobs(agents) : agents;
+  }
+
+  private List<AgentState> withoutSoundJobs(List<AgentState> agents) {
+    Set<AgentId> used = new HashSet<>();
+    for (JobState other : view.state().jobs().values()) {
+      if (!kills.containsKey(other.id())) {
+        Slots.of(other).forEach(place -> used.add(place.agent()));
+      }
+    }
+    // An exhausted agent can do its jobs no further harm, but one that will exit is no place.
+    return agents.stream()
+        .filter(
+            agent ->
+                view.signs(agent).probe(Symptom.RESOURCES).isFailing()
+                    ? view.signs(agent).exit() == null
+                    : !used.contains(agent.id()))
+        .toList();
   }
 
   /**
@@ -128,16 +204,30 @@ public final class Suspects {
    */
   public Optional<List<Placement>> place(
       JobState job, Function<List<AgentState>, Optional<List<Placement>>> placement) {
+    List<AgentState> all = view.available(job);
+    boolean waits = patienceMillis(job) > 0;
+    if (!waits
+        && kills.getOrDefault(job.id(), List.of()).stream().noneMatch(Suspects::isExhaustion)) {
+      return placeApart(job, all, placement);
+    }
+    return placeApart(job, withoutSoundJobs(all), placement)
+        .or(() -> waits ? Optional.empty() : placeApart(job, all, placement));
+  }
+
+  private Optional<List<Placement>> placeApart(
+      JobState job,
+      List<AgentState> allowed,
+      Function<List<AgentState>, Optional<List<Placement>>> placement) {
     Map<AgentId, Integer> rivals = rivalsOf(job, all());
     Map<AgentId, Integer> taken = view.takenExcept(job.id());
-    List<AgentState> agents = new ArrayList<>(view.available(job));
+    List<AgentState> agents = new ArrayList<>(allowed);
     long inPool =
         kills.keySet().stream()
             .filter(id -> view.state().existing(id).pool().equals(job.pool()))
             .count();
     int share = (int) Math.max(1, agents.size() / Math.max(1, inPool));
-    if (patienceMillis(job) > 0) {
-      List<AgentKills.Recent> own = kills.getOrDefault(job.id(), List.of());
+    List<AgentKills.Recent> own = kills.getOrDefault(job.id(), List.of());
+    if (own.size() > 1 && patienceMillis(job) > 0) {
       List<JobId> tied = tiedWith(own);
       // After each kill another one starts first, so that each gets to run without the others.
       JobState first = view.state().existing(tied.get(own.size() % tied.size()));
@@ -150,7 +240,12 @@ public final class Suspects {
       agents.removeIf(agent -> avoided.containsKey(agent.id()));
     }
     agents.sort(
-        Comparator.comparing((AgentState agent) -> agent.bars(job.id()))
+        Comparator.comparing(
+                (AgentState agent) ->
+                    view.diagnosis()
+                            .standing(agent, job.id())
+                            .compareTo(Diagnosis.Standing.SUSPECTED)
+                        >= 0)
             .thenComparing(agent -> rivals.getOrDefault(agent.id(), 0))
             .thenComparing(agent -> taken.getOrDefault(agent.id(), 0)));
     for (int count = Math.min(share, agents.size()); count > 0; count += 1 + count / 8) {

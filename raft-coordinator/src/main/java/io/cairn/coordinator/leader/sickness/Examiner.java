@@ -13,6 +13,7 @@ import io.cairn.coordinator.state.member.Symptom;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.rules.agents.ExclusionRules;
+import io.cairn.coordinator.state.rules.agents.KillRules;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.process.health.Reading;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +40,8 @@ public final class Examiner {
   private final UploadStalls uploads;
   private final Map<AgentId, Long> presentSince = new HashMap<>();
   private final Map<AgentId, Long> healthySince = new HashMap<>();
+  private final Map<AgentId, Long> drainedMillis = new HashMap<>();
+  private final ExitBudget exits = new ExitBudget();
   private Diagnosis current = Diagnosis.NONE;
   private long renewedMillis = -RENEW_MILLIS;
   private long restarts;
@@ -69,17 +73,23 @@ public final class Examiner {
 
   public Diagnosis examine(LeaderView view) {
     List<AgentState> present = present(view);
-    Map<AgentId, Map<Long, Reading>> stalls = uploads.update(view);
+    Map<AgentId, Map<Long, Evidence.Stall>> stalls = uploads.update(view);
     List<Evidence.Member> members = new ArrayList<>();
+    Set<AgentId> troubled = new HashSet<>();
     for (AgentState agent : present) {
       AgentLiveness.Reported reported = view.seen(agent).reported();
+      if (reported.signs().probes().values().stream().anyMatch(one -> one.troubleMillis() > 0)) {
+        troubled.add(agent.id());
+      }
       members.add(
           new Evidence.Member(
               agent.id().value(),
-              reported.probes(),
+              agent.pool(),
+              reported.signs().probes(),
               reported.diskFull(),
               ExclusionRules.isCurrent(agent.exclusion(Exclusion.ALL_JOBS), view.elapsedMillis()),
-              stalls.getOrDefault(agent.id(), Map.of())));
+              stalls.getOrDefault(agent.id(), Map.of()),
+              uploads.uploadedMillis(agent.id())));
     }
     List<Evidence.Failures> failures = new ArrayList<>();
     Map<JobId, Map<Integer, TaskCounters>> stuck = new HashMap<>();
@@ -94,23 +104,39 @@ public final class Examiner {
     long patience = Math.max(Judgement.PATIENCE_MILLIS, view.leaseMillis());
     List<Finding> found =
         Judgement.of(new Evidence(members, links, failures, uploads.writes(), patience));
-    view.troubles().judged(found);
-    if (found.stream()
-        .anyMatch(one -> one.symptom() == Symptom.LINKS && one.grade() == Finding.Grade.SHARED)) {
-      // The links that recover last from an outage of the network must not look sick by its length.
-      presentSince.replaceAll((agent, since) -> view.nowMillis());
-    }
+    Set<String> cutPools = new HashSet<>();
     Map<AgentId, List<Finding>> findings = new TreeMap<>();
     for (Finding finding : found) {
-      findings.computeIfAbsent(new AgentId(finding.member()), id -> new ArrayList<>()).add(finding);
+      AgentState agent = Objects.requireNonNull(view.state().agent(new AgentId(finding.member())));
+      findings.computeIfAbsent(agent.id(), id -> new ArrayList<>()).add(finding);
+      if (finding.symptom() == Symptom.LINKS && finding.grade() == Finding.Grade.SHARED) {
+        cutPools.add(agent.pool());
+      }
     }
-    return new Diagnosis(acts, findings, links, healthyMillis(view, present, findings), stuck);
+    // The links that recover last from an outage of the network must not look sick by its length.
+    present.stream()
+        .filter(agent -> cutPools.contains(agent.pool()))
+        .forEach(agent -> presentSince.put(agent.id(), view.nowMillis()));
+    return new Diagnosis(
+        acts,
+        findings,
+        links,
+        healthyMillis(view, present, findings),
+        stuck,
+        troubled,
+        exits.update(view, present, acts),
+        Map.copyOf(drainedMillis));
   }
 
   private List<AgentState> present(LeaderView view) {
     List<AgentState> present = new ArrayList<>();
     Set<AgentId> ids = new HashSet<>();
+    Set<AgentId> drained = new HashSet<>();
     for (AgentState agent : view.state().agents().values()) {
+      if (agent.drain() != null) {
+        drainedMillis.putIfAbsent(agent.id(), view.elapsedMillis());
+        drained.add(agent.id());
+      }
       if (view.isPresent(agent)) {
         present.add(agent);
         ids.add(agent.id());
@@ -118,6 +144,7 @@ public final class Examiner {
       }
     }
     presentSince.keySet().retainAll(ids);
+    drainedMillis.keySet().retainAll(drained);
     healthySince.keySet().retainAll(ids);
     return present;
   }
@@ -126,12 +153,15 @@ public final class Examiner {
   private List<Evidence.Link> links(LeaderView view, List<AgentState> present) {
     List<Evidence.Link> links = new ArrayList<>();
     for (AgentState from : present) {
-      view.troubles()
-          .unreachable(from, view.state())
+      view.signs(from)
+          .links()
           .forEach(
-              (to, link) -> {
+              (process, link) -> {
+                AgentId to = process.agent();
                 Long since = presentSince.get(to);
-                if (since != null && !to.equals(from.id())) {
+                if (since != null
+                    && !to.equals(from.id())
+                    && !KillRules.isGone(view.state(), process)) {
                   long both =
                       view.nowMillis()
                           - Math.max(since, presentSince.getOrDefault(from.id(), since));
@@ -148,8 +178,7 @@ public final class Examiner {
     Map<AgentId, Long> healthy = new HashMap<>();
     for (AgentState agent : present) {
       if (agent.isExcluded()
-          && hasPassed(
-              view.seen(agent).reported().probes(), findings.getOrDefault(agent.id(), List.of()))) {
+          && hasPassed(view.signs(agent).probes(), findings.getOrDefault(agent.id(), List.of()))) {
         healthy.put(
             agent.id(),
             view.nowMillis() - healthySince.computeIfAbsent(agent.id(), id -> view.nowMillis()));

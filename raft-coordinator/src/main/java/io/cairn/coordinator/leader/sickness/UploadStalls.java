@@ -1,11 +1,15 @@
 package io.cairn.coordinator.leader.sickness;
 
+import io.cairn.coordinator.leader.agents.AgentSigns;
 import io.cairn.coordinator.leader.plan.LeaderView;
 import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.protocol.snapshot.SnapshotPhase;
 import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.sickness.Evidence;
+import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Placement;
 import io.cairn.coordinator.state.rules.slots.Slots;
@@ -48,29 +52,36 @@ final class UploadStalls {
   /** The agents of all releases decline a checkpoint with these words if the store refuses them. */
   private static final String REFUSED = "its snapshot cannot be uploaded";
 
+  /** So many checkpoints of each job are searched for the peers' uploads. */
+  private static final int RECENT_CHECKPOINTS = 3;
+
   private final Supplier<CompletableFuture<?>> writeTest;
   private Map<Upload, Long> highestBytes = Map.of();
   private final Map<AgentId, Long> dueMillis = new HashMap<>();
+  private final Map<AgentId, Long> uploadedMillis = new HashMap<>();
   private @Nullable ProbeHistory writes;
   private @Nullable CompletableFuture<?> writing;
   private long nextWriteMillis;
   private long nowMillis;
 
-  private record Upload(AgentId agent, JobId job, CheckpointId checkpoint, int task) {}
+  private record Upload(
+      AgentId agent, JobId job, CheckpointId checkpoint, int task, long sinceMillis) {}
 
   UploadStalls(Supplier<CompletableFuture<?>> writeTest) {
     this.writeTest = writeTest;
   }
 
   /** Returns how long snapshots have been overdue, by agent and job id. */
-  Map<AgentId, Map<Long, Reading>> update(LeaderView view) {
+  Map<AgentId, Map<Long, Evidence.Stall>> update(LeaderView view) {
     nowMillis = view.nowMillis();
     Map<Upload, Long> highest = new LinkedHashMap<>();
     Set<AgentId> waiting = new HashSet<>();
     for (Upload upload : waiting(view)) {
       // A repeated try begins at zero, and is no progress until it gets further than the last.
       long before = highestBytes.getOrDefault(upload, 0L);
-      long bytes = view.troubles().uploaded(upload.job(), upload.checkpoint(), upload.task());
+      AgentState agent = view.state().agent(upload.agent());
+      var key = new AgentSigns.Upload(upload.job(), upload.checkpoint(), upload.task());
+      long bytes = agent == null ? 0 : view.signs(agent).uploadedBytes().getOrDefault(key, 0L);
       highest.put(upload, Math.max(before, bytes));
       waiting.add(upload.agent());
       if (bytes > before || !dueMillis.containsKey(upload.agent())) {
@@ -82,7 +93,7 @@ final class UploadStalls {
         .forEach(ended -> progressed(ended.agent(), 0));
     highestBytes = highest;
     dueMillis.keySet().retainAll(waiting);
-    Map<AgentId, Map<Long, Reading>> stalls = new HashMap<>();
+    Map<AgentId, Map<Long, Evidence.Stall>> stalls = new HashMap<>();
     boolean overdue = false;
     for (Upload upload : highest.keySet()) {
       if (!view.state().existing(upload.job()).spec().graph().isSink(upload.task())) {
@@ -93,9 +104,10 @@ final class UploadStalls {
             .computeIfAbsent(
                 upload.job().value(),
                 job ->
-                    Reading.failing(
+                    new Evidence.Stall(
                         millis,
-                        "only its snapshots of checkpoint "
+                        upload.sinceMillis(),
+                        "its snapshots of checkpoint "
                             + upload.checkpoint()
                             + " do not reach the blob store"));
       }
@@ -104,15 +116,46 @@ final class UploadStalls {
       overdue |= addRefusals(view, job, stalls);
     }
     testWrites(overdue);
+    if (overdue) {
+      view.state().jobs().values().forEach(this::noteUploads);
+    } else {
+      uploadedMillis.clear();
+    }
     return stalls;
+  }
+
+  /** A small snapshot travels in its ack, and so proves nothing about the store. */
+  private void noteUploads(JobState job) {
+    int left = RECENT_CHECKPOINTS;
+    for (CheckpointState checkpoint : job.checkpoints().all().descendingValues()) {
+      if (left-- == 0 || !job.isLiveAttempt(checkpoint.attempt())) {
+        return;
+      }
+      List<Placement> places = Slots.of(job);
+      for (int task = 0; task < checkpoint.taskCount(); task++) {
+        TaskProgress row = checkpoint.tasks().get(task);
+        SnapshotHandle handle = row == null ? null : row.handle();
+        if (handle != null && handle.segment().isPresent()) {
+          uploadedMillis.merge(
+              places.get(task).agent(), checkpoint.requestedElapsedMillis(), Math::max);
+        }
+      }
+    }
+  }
+
+  /** Returns {@link Evidence.Member#uploadedMillis}. It is known only while an upload stalls. */
+  long uploadedMillis(AgentId agent) {
+    return uploadedMillis.getOrDefault(agent, -1L);
   }
 
   /** Adds the agent that has lately failed several checkpoints in a row, if there is one. */
   private static boolean addRefusals(
-      LeaderView view, JobState job, Map<AgentId, Map<Long, Reading>> stalls) {
+      LeaderView view, JobState job, Map<AgentId, Map<Long, Evidence.Stall>> stalls) {
     AgentId agent = null;
     long lastMillis = 0;
     long spanMillis = 0;
+    long sinceMillis = 0;
+    int count = 0;
     for (CheckpointState checkpoint : job.checkpoints().all().descendingValues()) {
       if (checkpoint.status().isUnfinished()) {
         continue;
@@ -122,6 +165,7 @@ final class UploadStalls {
         break;
       }
       agent = refused;
+      sinceMillis = ++count <= 2 ? checkpoint.requestedElapsedMillis() : sinceMillis;
       lastMillis = Math.max(lastMillis, checkpoint.endedElapsedMillis());
       spanMillis = lastMillis - checkpoint.endedElapsedMillis();
     }
@@ -132,7 +176,7 @@ final class UploadStalls {
         .computeIfAbsent(agent, id -> new TreeMap<>())
         .put(
             job.id().value(),
-            Reading.failing(spanMillis, "the blob store refuses only its snapshots"));
+            new Evidence.Stall(spanMillis, sinceMillis, "the blob store refuses its snapshots"));
     return true;
   }
 
@@ -168,7 +212,13 @@ final class UploadStalls {
           for (int task = 0; task < open.taskCount(); task++) {
             TaskProgress row = open.tasks().get(task);
             if (row != null && row.phase() == SnapshotPhase.LOCAL) {
-              uploads.add(new Upload(places.get(task).agent(), job.id(), open.id(), task));
+              uploads.add(
+                  new Upload(
+                      places.get(task).agent(),
+                      job.id(),
+                      open.id(),
+                      task,
+                      open.requestedElapsedMillis()));
             }
           }
         }

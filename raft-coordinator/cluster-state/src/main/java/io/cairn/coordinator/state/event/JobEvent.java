@@ -125,6 +125,11 @@ public sealed interface JobEvent extends Event {
           job, attempt, task, phase, checkpoint, reason, salvage, incurable, outage, trace, fatal);
     }
 
+    public TaskStatusUpdate withCheckpoint(CheckpointId id) {
+      return new TaskStatusUpdate(
+          job, attempt, task, phase, id, reason, salvage, incurable, storeOutage, trace, fatal);
+    }
+
     public TaskStatusUpdate withTexts(String why, String text) {
       return new TaskStatusUpdate(
           job, attempt, task, phase, checkpoint, why, salvage, incurable, storeOutage, text, fatal);

@@ -36,5 +36,10 @@ public sealed interface TimelineEvent extends Event {
       Text.name("member", member);
       text = Text.reason(text);
     }
+
+    /** Returns a remark of the leader about an agent. It belongs to no alarm, and so has no key. */
+    public static AlarmChanged remark(String job, String agent, String text) {
+      return new AlarmChanged("", false, job, agent, text, 0);
+    }
   }
 }

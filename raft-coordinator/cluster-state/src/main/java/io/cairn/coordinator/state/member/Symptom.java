@@ -1,6 +1,8 @@
 package io.cairn.coordinator.state.member;
 
 import io.cairn.coordinator.protocol.value.Coded;
+import io.cairn.coordinator.state.value.Field;
+import io.cairn.coordinator.state.value.RuleLevel;
 import java.util.Locale;
 
 /** A way in which a member of the cluster can be sick although it sends heartbeats. */
@@ -18,7 +20,10 @@ public enum Symptom implements Coded {
   /** The tasks of a job fail on it. */
   FAILURES,
   /** Its disk is nearly full, or was so recently. */
-  SPACE;
+  SPACE,
+  /** Its jobs have used up something that they share, such as its file descriptors. */
+  @Field(level = RuleLevel.CAREFUL_HEALING)
+  RESOURCES;
 
   /** Returns whether the member has measured this itself. The other symptoms are suspicions. */
   public boolean isProbed() {

@@ -4,6 +4,7 @@ import io.cairn.coordinator.protocol.value.Coded;
 import io.cairn.coordinator.protocol.value.Hash64;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.state.value.Text;
 import java.util.List;
 
@@ -33,7 +34,9 @@ public record AgentKill(
     MEMORY("ran out of memory"),
     CRASH("crashed"),
     HEAP("ran out of Java heap"),
-    TASK("exited to end a cancelled task");
+    TASK("exited to end a cancelled task"),
+    @Field(level = RuleLevel.CAREFUL_HEALING)
+    RESOURCES("ran out of a shared resource");
 
     private final String what;
 

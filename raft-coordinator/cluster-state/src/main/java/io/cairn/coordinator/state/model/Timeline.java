@@ -70,6 +70,17 @@ public record Timeline(
     return next;
   }
 
+  /** Returns whether the same words about the same subject were recorded a short time ago. */
+  public boolean hasRecently(TimelineEntry event) {
+    return shareOf(event).sequences().descendingSet().stream()
+        .limit(COMPARED)
+        .map(this::entry)
+        .anyMatch(
+            other ->
+                other.text().equals(event.text())
+                    && Math.abs(event.lastWallMillis() - other.lastWallMillis()) <= REPEAT_MILLIS);
+  }
+
   private @Nullable TimelineEntry repeated(TimelineEntry event) {
     TimelineEntry newest = null;
     long nextMillis = event.firstWallMillis();

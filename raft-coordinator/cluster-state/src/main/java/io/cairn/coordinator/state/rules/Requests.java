@@ -13,6 +13,7 @@ public final class Requests {
 
   public static final String SUBMIT = "submit";
   public static final String RESTORE = "restore";
+  public static final String RESTART = "restart";
 
   private Requests() {}
 
@@ -29,6 +30,11 @@ public final class Requests {
   /** Returns whether the state remembers a request to rescale with this id. */
   public static boolean isRescaleAnswered(ClusterState state, String requestId) {
     return state.requests().answerOf(key(RESCALE, requestId)) != null;
+  }
+
+  /** Returns whether the state remembers a request to restart a job with this id. */
+  public static boolean isRestartAnswered(ClusterState state, String requestId) {
+    return state.requests().answerOf(key(RESTART, requestId)) != null;
   }
 
   private static String key(String kind, String requestId) {

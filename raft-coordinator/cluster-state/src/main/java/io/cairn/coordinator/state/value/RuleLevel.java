@@ -83,5 +83,11 @@ public final class RuleLevel {
   /** A Flink job that starts from older state skips the checkpoint ids that its name has used. */
   public static final int UNUSED_CHECKPOINT_IDS = 15;
 
+  /**
+   * A job may be guilty of exhausting its agents, a restart for an agent's copy keeps its pause,
+   * and the timeline says why the leader does not act.
+   */
+  public static final int CAREFUL_HEALING = 15;
+
   private RuleLevel() {}
 }

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link ReplicaGroup} with jraft. This class is thread-safe. */
@@ -232,6 +233,12 @@ final class JraftGroup implements ReplicaGroup {
                   raft.map(address -> address + " does not vote")
                       .orElse("there is no other replica that could lead"));
         });
+  }
+
+  /** Asks the first of these members that votes to take over, and returns whether there is one. */
+  boolean transferToOneOf(Stream<ClusterMember> members) {
+    return members.anyMatch(
+        one -> !transferLeadership(Optional.of(one.raft())).isCompletedExceptionally());
   }
 
   @Override

@@ -390,6 +390,11 @@ public final class JraftReplicatedState implements ReplicatedState {
   }
 
   @Override
+  public boolean transferLeadershipExcept(Set<String> ids) {
+    return group.transferToOneOf(members().members().stream().filter(m -> !ids.contains(m.id())));
+  }
+
+  @Override
   public void subscribe(AppliedListener listener) {
     applied.subscribe(listener);
   }

@@ -70,7 +70,8 @@ public final class ExclusionRules {
                 && elapsedMillis - last.sinceElapsedMillis() < GRACE_MILLIS));
   }
 
-  private static boolean exceedsShare(
+  /** Returns whether this exclusion would leave too few agents of the pool. */
+  public static boolean exceedsShare(
       ClusterState state, String pool, HealthEvent.AgentExcluded event) {
     int agents = 0;
     int excluded = 1;

@@ -6,6 +6,7 @@ import io.cairn.coordinator.protocol.Decision;
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.failure.RestartBudget;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
@@ -18,6 +19,7 @@ import io.cairn.coordinator.state.rules.changes.UpgradeRules;
 import io.cairn.coordinator.state.rules.jobs.AttemptEnd;
 import io.cairn.coordinator.state.rules.jobs.JobRules;
 import io.cairn.coordinator.state.setting.Setting;
+import io.cairn.coordinator.state.value.RuleLevel;
 import java.util.Set;
 
 /** The rules for a failed {@linkplain Attempt attempt}, and for a user who restarts a job. */
@@ -82,6 +84,16 @@ public final class AttemptFailures {
     ClusterState back = from.isNone() ? state : ProtocolSteps.goBack(state, job, from);
     String reason = "restarted" + (from.isNone() ? "" : " from checkpoint " + from) + by;
     ClusterState over = AttemptEnd.withReason(back, back.existing(job.id()), reason, cause);
+    if (job.status() == JobStatus.HELD
+        && event.requestId().equals(HoldRules.copyRequest(job))
+        && state.hasLevel(RuleLevel.CAREFUL_HEALING)) {
+      // Nobody has mended anything, so the pause goes on growing. The job is not to blame, though.
+      RestartBudget old = job.budget();
+      RestartBudget excused =
+          new RestartBudget(
+              old.failuresInRow(), old.notBeforeElapsedMillis(), old.failuresInRow(), false);
+      over = over.with(over.existing(job.id()).withBudget(excused));
+    }
     return Verdict.accepted(ChangeRules.attemptEnded(over, job.id()));
   }
 }

@@ -56,6 +56,11 @@ public final class HoldRules {
     return ChangeRules.attemptEnded(held, job.id());
   }
 
+  /** Returns the id of the request with which the leader restarts a job for an agent's copy. */
+  public static String copyRequest(JobState job) {
+    return "copy-" + job.id() + "-" + job.attemptNumber();
+  }
+
   /** Holds a restarting job for a user's decision, and stops the regions that still run. */
   public static Verdict killsAgents(ClusterState state, JobEvent.JobHeld event) {
     JobState job = state.job(event.job());
@@ -103,7 +108,9 @@ public final class HoldRules {
       String other =
           job.reason().contains(AgentKill.Cause.TASK.what())
               ? "raise its cancellationTimeoutMillis"
-              : "give the agents more memory";
+              : job.reason().contains(AgentKill.Cause.RESOURCES.what())
+                  ? "free or raise what it has used up"
+                  : "give the agents more memory";
       return "correct its code and 'cairn job upgrade %s'; or %s, then 'cairn job restart %s'"
           .formatted(name, other, name);
     }
