@@ -31,6 +31,51 @@ class GraySimulationTest {
     }
   }
 
+  @Test
+  void healingIsNoWorseThanDoingNothing() throws InterruptedException {
+    boolean full = Boolean.getBoolean("cairn.full");
+    Simulate.Summary summary = Simulate.seeds(Simulate.FIRST_SEED, full ? 500 : 12, Often.HEALING);
+    assertNull(summary.failed(), () -> Simulate.describe(summary.failed(), " --only healing"));
+    if (full) {
+      assertEquals(List.of(), HealingTrial.missed(summary.counts()));
+    }
+  }
+
+  @Test
+  void anEvictionWithoutABetterPlace() throws Exception {
+    planted.mustBeFound(
+        Walk.HEALING,
+        "worse than doing nothing",
+        Map.of(
+            LEADER + "sickness.HealthDuties",
+            MemberSubstitution.relaxed()
+                .method(named("hasBetterPlace"))
+                .replaceWithConstant(true)
+                .on(named("evict"))));
+  }
+
+  @Test
+  void aLeakThatIsBlamedOnTheAgent() throws Exception {
+    planted.mustBeFound(
+        Walk.HEALING,
+        "worse than doing nothing",
+        Map.of(
+            "io.cairn.coordinator.session.AgentSession", stub("hasExhaustion", "hearOfResources")));
+  }
+
+  @Test
+  void agentsThatExitWithoutWaitingForEachOther() throws Exception {
+    planted.mustBeFound(
+        Walk.HEALING,
+        "exits while another agent",
+        Map.of(
+            LEADER + "sickness.ExitBudget",
+            MemberSubstitution.relaxed()
+                .method(named("obstacle"))
+                .replaceWithConstant("")
+                .on(named("update"))));
+  }
+
   /** Lets the calls of one method in another return false, 0 or null. */
   private static AsmVisitorWrapper stub(String called, String caller) {
     return MemberSubstitution.relaxed().method(named(called)).stub().on(named(caller));

@@ -20,6 +20,8 @@ enum Often {
   DRILLS,
   /** Every run is a {@link GrayDrill}. */
   GRAY,
+  /** Every seed is a {@link HealingTrial}, which runs twice. */
+  HEALING,
   /** Users give every kind of command, for a longer time, and slots are scarce. */
   COMMANDS,
   /** The same with a second pool, and with jobs that move between the pools and within them. */

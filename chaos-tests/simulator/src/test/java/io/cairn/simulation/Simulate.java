@@ -28,6 +28,8 @@ public final class Simulate {
           Often.DRILLS,
           "gray",
           Often.GRAY,
+          "healing",
+          Often.HEALING,
           "upgrades",
           Often.UPGRADES,
           "rollbacks",
@@ -162,6 +164,7 @@ public final class Simulate {
     List<String> missed =
         switch (often) {
           case DRILLS -> Reached.missedDeaths(summary.counts());
+          case HEALING -> HealingTrial.missed(summary.counts());
           case GRAY -> GrayDrill.missed(summary.counts());
           case UPGRADES -> UpgradeCheck.missed(summary.counts());
           case RESTORED_LOGS -> RestoredLog.missed(summary.counts());

@@ -5,6 +5,7 @@ import io.cairn.coordinator.state.model.StopMode;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** One run of a whole cluster in virtual time, from a seed. */
@@ -39,6 +40,7 @@ public final class Simulation {
       long seed, String violation, Map<String, Integer> counts, List<String> trace, long events) {}
 
   private Simulation(long seed, boolean tracing, Often often) {
+    Violation.forget();
     this.seed = seed;
     this.world = new World(seed, tracing);
     boolean drill = often == Often.DRILLS || (often == Often.NOTHING && seed % Drill.EVERY == 0);
@@ -47,6 +49,7 @@ public final class Simulation {
       plan = new Drill.Plan(Drill.Kind.UPGRADE, null, null);
     }
     if (often == Often.GRAY
+        || often == Often.HEALING
         || (often == Often.NOTHING && plan == null && seed % GrayDrill.EVERY == 0)) {
       plan = new Drill.Plan(Drill.Kind.GRAY, null, null);
     }
@@ -57,7 +60,7 @@ public final class Simulation {
     this.faultsUntil =
         kind == Often.COMMANDS || kind == Often.ROLLBACKS ? COMMANDS_UNTIL : FAULTS_UNTIL;
     this.cluster = new Cluster(world, 3, plan, kind);
-    if (pools) {
+    if (pools || often == Often.HEALING) {
       cluster.addSecondPool();
     }
     this.script = new Script(cluster, plan == null ? faultsUntil : 0, kind);
@@ -71,18 +74,33 @@ public final class Simulation {
 
   /** The same where something goes wrong more often than elsewhere. */
   static Result run(long seed, boolean tracing, Often often) {
-    Violation.forget();
-    Simulation simulation = new Simulation(seed, tracing, often);
-    Failpoints.arm(simulation.world, simulation.cluster.faults());
+    if (often != Often.HEALING) {
+      return new Simulation(seed, tracing, often).attempt(Simulation::run);
+    }
+    HealingTrial trial = new HealingTrial(seed);
+    Result without = new Simulation(seed, tracing, often).attempt(one -> one.heal(trial, false));
+    return without.violation() != null
+        ? without
+        : new Simulation(seed, tracing, often).attempt(one -> one.heal(trial, true));
+  }
+
+  private Result attempt(Consumer<Simulation> steps) {
+    Failpoints.arm(world, cluster.faults());
     String violation = null;
     try {
-      simulation.run();
+      steps.accept(this);
     } catch (RuntimeException broken) {
-      violation = describe(broken, simulation.world);
+      violation = describe(broken, world);
     }
     Failpoints.leave();
-    World world = simulation.world;
     return new Result(seed, violation, world.counts, world.trace(), world.happened());
+  }
+
+  private void heal(HealingTrial trial, boolean selfHealing) {
+    cluster.selfHealing = selfHealing;
+    cluster.start();
+    script.start();
+    trial.run(this, cluster);
   }
 
   /** What the product throws is a violation too: nothing of it may throw here. */

@@ -17,6 +17,7 @@ public enum Walk {
   UPGRADES(1_000, seed -> cluster(seed, Often.UPGRADES)),
   ROLLBACKS(1_000, seed -> cluster(seed, Often.ROLLBACKS)),
   GRAY(100, seed -> cluster(seed, Often.GRAY)),
+  HEALING(100, seed -> cluster(seed, Often.HEALING)),
   RESTORED_LOGS(300, seed -> cluster(seed, Often.RESTORED_LOGS)),
   MIRRORS(100, seed -> MirrorWalk.firstFailure(seed, 1, new TreeMap<>())),
   WINDOWS(100, seed -> WindowWalk.firstFailure(seed, 1)),
