@@ -14,7 +14,6 @@ import io.cairn.agent.snapshot.LocalMirrors;
 import io.cairn.agent.snapshot.LocalSnapshots;
 import io.cairn.agent.snapshot.SnapshotPipeline;
 import io.cairn.agent.snapshot.TaskRestorer;
-import io.cairn.process.Daemons;
 import io.cairn.process.ExitCode;
 import io.cairn.process.FaultHandler;
 import io.cairn.process.HostPort;
@@ -169,12 +168,7 @@ public final class Agent implements AutoCloseable {
     OwnedResources resources = new OwnedResources();
     try {
       Agent agent = new Agent(config, faults, resources);
-      var unused =
-          agent
-              .process
-              .exit()
-              .due()
-              .thenAcceptAsync(agent::exitFor, work -> Daemons.of("exit", work).start());
+      agent.process.exit().whenDue(agent::exitFor, agent.ended);
       log.info("this agent runs Cairn {} on Java {}", Release.name(), Runtime.version());
       return agent;
     } catch (IOException | RuntimeException e) {

@@ -1,10 +1,14 @@
 package io.cairn.agent.app;
 
+import io.cairn.agent.app.AgentSessionListener.AgentEnd;
+import io.cairn.process.Daemons;
+import io.cairn.process.ExitCode;
 import io.cairn.protocol.v1.ExitAnswer;
 import io.cairn.protocol.v1.ExitWish;
 import io.cairn.protocol.v1.OwnProbes;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -79,5 +83,17 @@ final class OwnExit {
   /** Returns a future that completes when the agent should exit. */
   CompletableFuture<Reason> due() {
     return due;
+  }
+
+  /**
+   * Runs the stop on a thread of its own when it is due. The agent ends even if that fails, because
+   * it has no threads or descriptors left.
+   */
+  void whenDue(Consumer<Reason> stop, CompletableFuture<AgentEnd> ended) {
+    var unused =
+        due.thenAcceptAsync(stop, work -> Daemons.of("exit", work).start())
+            .whenComplete(
+                (done, failure) ->
+                    ended.complete(new AgentEnd(ExitCode.NEEDS_RESTART, due.join().why())));
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.process.ExitCode;
 import io.cairn.protocol.v1.Exhaustion;
 import io.cairn.protocol.v1.ExitAnswer;
 import io.cairn.protocol.v1.HostedAttempt;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,5 +89,20 @@ final class ResourceWatchTest {
     millis += OwnExit.UNANSWERED_MILLIS;
     exhausted.wishes(new OwnExit.Reason("no files", null));
     assertTrue(exhausted.due().isDone());
+  }
+
+  @Test
+  void anAgentEndsEvenIfItLacksTheMeansToStopInGoodOrder() {
+    OwnExit exit = new OwnExit(() -> 0);
+    var ended = new CompletableFuture<AgentSessionListener.AgentEnd>();
+    exit.whenDue(
+        reason -> {
+          throw new OutOfMemoryError("unable to create native thread");
+        },
+        ended);
+    exit.wishes(new OwnExit.Reason("no threads", null));
+    exit.answered(ExitAnswer.EXIT_ANSWER_GRANTED);
+    assertEquals(
+        new AgentSessionListener.AgentEnd(ExitCode.NEEDS_RESTART, "no threads"), ended.join());
   }
 }
