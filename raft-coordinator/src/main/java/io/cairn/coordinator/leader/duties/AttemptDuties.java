@@ -19,7 +19,6 @@ import io.cairn.coordinator.state.model.AttemptState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.Placement;
-import io.cairn.coordinator.state.rules.Requests;
 import io.cairn.coordinator.state.rules.attempts.HoldRules;
 import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.value.AgentId;
@@ -116,8 +115,7 @@ public final class AttemptDuties {
    */
   private static Optional<List<Placement>> place(
       LeaderView view, JobState job, List<AgentState> present, boolean kept) {
-    boolean forCopy = Requests.isRestartAnswered(view.state(), HoldRules.copyRequest(job));
-    return kept && (job.status() == JobStatus.HELD || forCopy || job.files().missing().size() > 0)
+    return kept && HoldRules.needsCopy(view.state(), job)
         ? placeOn(view, job, present)
         : view.diagnosis().place(job.id(), present, agents -> placeOn(view, job, agents));
   }

@@ -9,6 +9,7 @@ import io.cairn.coordinator.state.graph.OperatorChains;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.rules.attempts.HoldRules;
 import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.value.AgentId;
 import java.util.HashSet;
@@ -23,8 +24,8 @@ import java.util.TreeMap;
  *
  * <p>After a failure and in a drain, a chain with a standby or with large state goes to its home
  * even if that loads the agents unevenly. A rescale and a restart that a user has requested spread
- * the load evenly instead. The exception is a job whose files are missing from the blob store,
- * because a local copy of the state may then be the only copy.
+ * the load evenly instead. The exception is a job whose files are missing or damaged, because a
+ * local copy of the state may then be the only copy.
  *
  * <p>The page docs/internals/words.md defines standbys and moves.
  */
@@ -57,7 +58,7 @@ public final class Homes {
     StateLocations locations = new StateLocations(view, job, agents);
     Set<AgentId> usable = new HashSet<>();
     agents.forEach(agent -> usable.add(agent.id()));
-    boolean lost = !job.files().missing().all().isEmpty();
+    boolean lost = HoldRules.needsCopy(view.state(), job);
     boolean standbys = job.policy().hasStandbys();
     // Below this format level, each task counts as a chain of its own. A home could then separate a
     // task from the tasks that it is chained to.

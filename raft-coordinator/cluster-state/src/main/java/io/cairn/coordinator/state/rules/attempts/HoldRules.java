@@ -12,6 +12,7 @@ import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.state.rules.ProtocolSteps;
+import io.cairn.coordinator.state.rules.Requests;
 import io.cairn.coordinator.state.rules.Verdict;
 import io.cairn.coordinator.state.rules.changes.ChangeRules;
 import io.cairn.coordinator.state.rules.jobs.JobRules;
@@ -59,6 +60,13 @@ public final class HoldRules {
   /** Returns the id of the request with which the leader restarts a job for an agent's copy. */
   public static String copyRequest(JobState job) {
     return "copy-" + job.id() + "-" + job.attemptNumber();
+  }
+
+  /** Returns whether an agent's copy may be the only state from which the job can start. */
+  public static boolean needsCopy(ClusterState state, JobState job) {
+    return job.status() == JobStatus.HELD
+        || job.files().missing().size() > 0
+        || Requests.isRestartAnswered(state, copyRequest(job));
   }
 
   /** Holds a restarting job for a user's decision, and stops the regions that still run. */
