@@ -30,32 +30,35 @@ final class AlarmChanges {
   private long sequence;
   private final Map<String, TimelineEntry> open = new TreeMap<>();
   private Map<String, Long> differsSince = Map.of();
+  private Set<String> lastKeys = Set.of();
+
+  /** For an alarm that is gone, the kind of the one that its subject got at the same look. */
+  private final Map<String, String> successors = new HashMap<>();
 
   /** Returns the events to propose. The clock must be monotonic. */
   List<Event> of(ClusterState state, List<Alarm> alarms, long nowMillis) {
     catchUp(state.timeline());
     Map<String, AlarmChanged> differences = new TreeMap<>();
-    open.forEach(
-        (key, begun) ->
-            differences.put(
-                key,
-                new AlarmChanged(
-                    key,
-                    true,
-                    begun.job(),
-                    begun.member(),
-                    "the alarm " + nameOf(key, begun) + " has ended",
-                    0)));
+    Map<String, String> newKinds = new HashMap<>();
     for (Alarm alarm : alarms) {
       for (String subject : alarm.subjects()) {
         AlarmChanged begun = begun(state, alarm, subject);
-        if (open.containsKey(begun.key())) {
-          differences.remove(begun.key());
-        } else {
-          differences.putIfAbsent(begun.key(), begun);
+        differences.putIfAbsent(begun.key(), begun);
+        if (!lastKeys.contains(begun.key())) {
+          newKinds.putIfAbsent(subject, alarm.kind().word());
         }
       }
     }
+    Set<String> keys = Set.copyOf(differences.keySet());
+    successors.keySet().removeIf(key -> keys.contains(key) || !open.containsKey(key));
+    open.forEach(
+        (key, begun) -> {
+          if (differences.remove(key) == null) {
+            String kind = newKinds.getOrDefault(key.substring(key.indexOf(' ') + 1), "");
+            differences.put(key, ended(begun, successors.computeIfAbsent(key, gone -> kind)));
+          }
+        });
+    lastKeys = keys;
     Map<String, Long> since = new HashMap<>();
     List<Event> events = new ArrayList<>();
     for (AlarmChanged one : differences.values()) {
@@ -75,6 +78,8 @@ final class AlarmChanges {
   /** Forgets what has been seen, because this coordinator does not lead. */
   void forget() {
     differsSince = Map.of();
+    lastKeys = Set.of();
+    successors.clear();
     open.clear();
     sequence = 0;
   }
@@ -88,6 +93,12 @@ final class AlarmChanges {
       }
     }
     sequence = timeline.sequence();
+  }
+
+  private static AlarmChanged ended(TimelineEntry begun, String successor) {
+    String how = successor.isEmpty() ? " has ended" : " has given way to " + successor;
+    String text = "the alarm " + nameOf(begun.alarm(), begun) + how;
+    return new AlarmChanged(begun.alarm(), true, begun.job(), begun.member(), text, 0);
   }
 
   private static String nameOf(String key, TimelineEntry begun) {

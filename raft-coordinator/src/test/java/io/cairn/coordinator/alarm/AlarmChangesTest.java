@@ -53,4 +53,18 @@ class AlarmChangesTest {
     look(leader, SICK, 15);
     assertEquals(List.of(), recorded());
   }
+
+  @Test
+  void anAlarmThatAnotherReplacesHasNotEnded() {
+    AlarmChanges leader = new AlarmChanges();
+    look(leader, SICK, 5, 10);
+    look(leader, List.of(Alarm.critical(AlarmKind.AGENT_LOST, "a1", "is lost")), 15, 20, 35);
+    look(leader, List.of(), 40, 60);
+    assertEquals(
+        List.of(
+            "15 a1 critical agent-lost: is lost",
+            "15 a1 the alarm agent-sick has given way to agent-lost",
+            "40 a1 the alarm agent-lost has ended"),
+        recorded().subList(1, 4));
+  }
 }
