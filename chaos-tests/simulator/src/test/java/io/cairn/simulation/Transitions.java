@@ -71,10 +71,7 @@ final class Transitions {
   void observe(Event event, ClusterState before, ClusterState after) {
     Violation.unless(after.oldLog() == null, "a log that was not restored is taken for an old one");
     moves.next(event, after);
-    Violation.unless(
-        after.wallMillis() >= before.wallMillis()
-            && after.elapsedMillis() >= before.elapsedMillis(),
-        "time ran backwards");
+    Violation.unless(after.elapsedMillis() >= before.elapsedMillis(), "time ran backwards");
     if (before.agents() != after.agents()) {
       after.agents().values().forEach(agent -> observe(before.agent(agent.id()), agent));
     }

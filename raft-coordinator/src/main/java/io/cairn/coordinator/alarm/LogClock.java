@@ -9,6 +9,9 @@ import java.util.function.LongSupplier;
  * the time advances with the local monotonic clock. This class is thread-safe.
  */
 final class LogClock {
+  /** A time that is only a little older comes from an older state, and not from another clock. */
+  private static final long SET_BACK_MILLIS = 10_000;
+
   private final LongSupplier nanoClock;
   private long loggedMillis;
   private long loggedAtNanos;
@@ -25,7 +28,7 @@ final class LogClock {
   synchronized long now(long wallMillis) {
     long nanos = nanoClock.getAsLong();
     long here = loggedMillis + (nanos - loggedAtNanos) / 1_000_000;
-    if (loggedMillis == 0 || wallMillis > here) {
+    if (loggedMillis == 0 || wallMillis > here || wallMillis < loggedMillis - SET_BACK_MILLIS) {
       loggedMillis = wallMillis;
       loggedAtNanos = nanos;
       return wallMillis;

@@ -80,11 +80,11 @@ record JobMetric(String shown, String what, ToDoubleBiFunction<ClusterState, Job
           ofTime(
               "lastBackupTimestamp",
               "When the newest good backup was made, in milliseconds since 1970",
-              job -> job.counters().backups().goodWallMillis()),
+              job -> unlessAhead(job.counters().backups().goodWallMillis())),
           ofTime(
               "lastFailedBackupTimestamp",
               "When a backup last failed, in milliseconds since 1970",
-              job -> job.counters().backups().failedWallMillis()),
+              job -> unlessAhead(job.counters().backups().failedWallMillis())),
           ofPace(
               "checkpointInterval",
               "Time between periodic checkpoints, in milliseconds",
@@ -174,5 +174,13 @@ record JobMetric(String shown, String what, ToDoubleBiFunction<ClusterState, Job
       pending += open.taskCount() - open.acks();
     }
     return pending;
+  }
+
+  /**
+   * A date that is more than an hour ahead comes from a wrong clock, and would silence the alerts.
+   * It is reported as the oldest possible date.
+   */
+  private static long unlessAhead(long wallMillis) {
+    return wallMillis - System.currentTimeMillis() > 3_600_000 ? 1 : wallMillis;
   }
 }

@@ -51,7 +51,8 @@ public enum FailingJob {
     long last = current ? shortRun(all, all.get(0).attempt().value()) : -1;
     long before = current ? shortRun(all, all.get(0).attempt().value() - 1) : -1;
     boolean runs = status == JobStatus.RUNNING || status == JobStatus.STOPPING;
-    long runsFor = runs ? wallMillis - job.counters().statusSinceWallMillis() : 0;
+    // A date far ahead comes from a clock that was wrong, and is no sign of a recent start.
+    long runsFor = runs ? Math.abs(wallMillis - job.counters().statusSinceWallMillis()) : 0;
     if ((inRow || (last >= 0 && before >= 0))
         && runsFor <= Math.max(RECOVERED_MILLIS, 2 * Math.max(last, before))) {
       return RESTART_LOOP;

@@ -34,7 +34,7 @@ public final class FailurePlaces {
     List<Evidence.Failures> all = new ArrayList<>();
     for (Failure group : job.counters().history().groups()) {
       // A task that has only lost contact with another one has no stack trace.
-      if (state.wallMillis() - group.last().wallMillis() > RECENT_MILLIS
+      if (age(state, group.last()) > RECENT_MILLIS
           || group.trace().isEmpty()
           || StoreTrouble.namedIn(group.reason()).isPresent()) {
         continue;
@@ -48,7 +48,7 @@ public final class FailurePlaces {
       boolean lastChance = used > 0 && used >= job.policy().get(Setting.MAX_RESTARTS);
       all.add(
           new Evidence.Failures(
-              job.id().value(), group.operator(), places, lastChance, isCured(job, group)));
+              job.id().value(), group.operator(), places, lastChance, isCured(state, job, group)));
     }
     return all;
   }
@@ -61,7 +61,7 @@ public final class FailurePlaces {
     AgentState agent =
         AgentId.isOne(failure.agent()) ? state.agent(new AgentId(failure.agent())) : null;
     return agent != null
-        && state.wallMillis() - failure.wallMillis() <= RECENT_MILLIS
+        && age(state, failure) <= RECENT_MILLIS
         && job.versions().of(failure.attempt()) == null
         && agent.exclusions().stream()
             .filter(
@@ -69,11 +69,16 @@ public final class FailurePlaces {
                     one.job() == Exclusion.ALL_JOBS
                         || one.status() == Exclusion.Status.LIFTED
                         || one.job() == job.id().value())
-            .noneMatch(one -> one.sinceWallMillis() >= failure.wallMillis());
+            .noneMatch(
+                one -> state.elapsedMillis() - one.sinceElapsedMillis() <= age(state, failure));
+  }
+
+  private static long age(ClusterState state, Failure.Occurrence failure) {
+    return state.millisSince(failure.wallMillis(), failure.elapsedMillis());
   }
 
   /** The attempt directly after the failure must have completed checkpoints for long enough. */
-  private static boolean isCured(JobState job, Failure group) {
+  private static boolean isCured(ClusterState state, JobState job, Failure group) {
     CheckpointState newest = job.checkpoint(job.newestCompleted());
     if (job.status() != JobStatus.RUNNING
         || newest == null
@@ -82,7 +87,10 @@ public final class FailurePlaces {
     }
     Set<String> agents =
         group.recent().stream().map(Failure.Occurrence::agent).collect(Collectors.toSet());
-    long ranMillis = newest.requestedWallMillis() - job.counters().statusSinceWallMillis();
+    long ranMillis =
+        state.millisSince(
+                job.counters().statusSinceWallMillis(), job.counters().statusSinceElapsedMillis())
+            - (state.elapsedMillis() - newest.requestedElapsedMillis());
     return ranMillis >= Judgement.PATIENCE_MILLIS + TIMES_LONGER * group.last().ranMillis()
         && Slots.of(job).stream().noneMatch(place -> agents.contains(place.agent().value()));
   }

@@ -122,7 +122,8 @@ final class SnapshotReader {
         limits,
         start.oldLog(),
         timeline,
-        List.copyOf(start.kills()));
+        List.copyOf(start.kills()),
+        start.clockJump());
   }
 
   private void begin(SnapshotRecords.Header first) throws NewerFormatException {

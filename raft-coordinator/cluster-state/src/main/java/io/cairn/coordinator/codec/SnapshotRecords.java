@@ -11,6 +11,7 @@ import io.cairn.coordinator.state.member.RemovedMember;
 import io.cairn.coordinator.state.model.AgentKill;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.AttemptState;
+import io.cairn.coordinator.state.model.ClockJump;
 import io.cairn.coordinator.state.model.ClusterLimits;
 import io.cairn.coordinator.state.model.ForgottenName;
 import io.cairn.coordinator.state.model.JobState;
@@ -88,7 +89,8 @@ final class SnapshotRecords {
       @Field(8) long lastSettingsChange,
       @Field(value = 9, level = 2) int formatLevel,
       @Field(value = 10, level = RuleLevel.OLD_LOGS) @Nullable OldLog oldLog,
-      @Field(value = 11, level = RuleLevel.LOGGED_KILLS) List<AgentKill.Logged> kills) {}
+      @Field(value = 11, level = RuleLevel.LOGGED_KILLS) List<AgentKill.Logged> kills,
+      @Field(value = 12, level = RuleLevel.CORRECTED_CLOCKS) @Nullable ClockJump clockJump) {}
 
   /**
    * Two lists of a job's segments. The condemned segments are waiting to be deleted. The missing

@@ -46,7 +46,8 @@ final class SnapshotWriter {
             state.settings().last(),
             level,
             state.oldLog(),
-            state.kills()));
+            state.kills(),
+            state.clockJump()));
     putAll(state.agents().values());
     putAll(state.requests().answers().values());
     putAll(state.settings().changes().values());

@@ -196,7 +196,8 @@ class CodecsTest {
             record ->
                 Optional.of(
                     record instanceof SnapshotRecords.Header
-                        ? new SnapshotRecords.Header(3, "c", 0, 0, 0, 0, 0, 0, 0, null, List.of())
+                        ? new SnapshotRecords.Header(
+                            3, "c", 0, 0, 0, 0, 0, 0, 0, null, List.of(), null)
                         : record));
     assertNewer(
         assertThrows(

@@ -31,6 +31,7 @@ import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.graph.OperatorNode;
 import io.cairn.coordinator.state.member.LeaderChange;
 import io.cairn.coordinator.state.model.BadRecordOverride;
+import io.cairn.coordinator.state.model.ClockJump;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.CommittedOutput;
 import io.cairn.coordinator.state.model.CutReturn;
@@ -208,6 +209,8 @@ class SchemaDecodingTest {
     return List.of(
         job.withBudget(job.budget().killingAgents()),
         TimelineFormatTest.largest(),
+        new SnapshotRecords.Header(
+            2, "c", 0, 0, 0, 0, 0, 0, 15, null, List.of(), new ClockJump(7, -60_000)),
         new LeaderChange(2, 2, "c2", 7, "c1 died", 150),
         new ForgottenName(
             "ended",

@@ -15,6 +15,7 @@ import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.state.model.Placement;
 import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.state.value.RuleLevel;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -94,7 +95,9 @@ final class Invariants {
 
   private static void checkClocks(ClusterState before, ClusterState after) {
     require(after.elapsedMillis() >= before.elapsedMillis(), "elapsed time ran backwards");
-    require(after.wallMillis() >= before.wallMillis(), "the wall clock ran backwards");
+    require(
+        before.hasLevel(RuleLevel.CORRECTED_CLOCKS) || after.wallMillis() >= before.wallMillis(),
+        "the wall clock ran backwards");
     require(after.lastJob() >= before.lastJob(), "the job counter ran backwards");
     require(after.lastIncarnation() >= before.lastIncarnation(), "incarnations ran backwards");
   }

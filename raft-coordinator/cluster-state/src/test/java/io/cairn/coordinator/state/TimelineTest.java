@@ -26,7 +26,9 @@ import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.state.value.TaskPhase;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -209,5 +211,33 @@ class TimelineTest {
         timeline.entries().values().stream()
             .filter(one -> one.firstWallMillis() >= 3 * 24 * HOUR)
             .count());
+  }
+
+  private List<String> restartsAfter(Stream<String> messages) {
+    apply(5, new MemberEvent.FormatRaised(RuleLevel.CAREFUL_HEALING));
+    messages.forEach(
+        message -> {
+          report("noisy", TaskPhase.FAILED, "IOException: \uFDD0" + message + "\uFDD1");
+          start("noisy");
+          checkpoint(10);
+        });
+    return state.timeline().entries().values().stream()
+        .filter(one -> one.kind() == TimelineEntry.Kind.RESTART)
+        .map(one -> one.count() + one.text().replaceAll(".*IOException:|[\uFDD0\uFDD1]", ""))
+        .toList();
+  }
+
+  @Test
+  void foldingKeepsDifferentCausesApart() {
+    assertEquals(
+        List.of("1 lock 1", "1 lock 2", "1 denied", "2 lock 4"),
+        restartsAfter(Stream.of("lock 1", "lock 2", "lock 3", "denied", "lock 4")));
+  }
+
+  @Test
+  void messagesThatAllDifferAreFoldedInTheEndAndTheEntrySaysSo() {
+    List<String> all = restartsAfter(IntStream.range(0, 40).mapToObj(i -> "key" + i));
+    assertEquals(
+        List.of("1 key7", "32 key39 (the earlier ones differed)"), all.subList(7, all.size()));
   }
 }

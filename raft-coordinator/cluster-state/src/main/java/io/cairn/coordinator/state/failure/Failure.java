@@ -2,9 +2,11 @@ package io.cairn.coordinator.state.failure;
 
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.state.value.Field;
+import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.state.value.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -38,13 +40,19 @@ public record Failure(
    * @param task the task's name; empty if no task failed
    * @param agent the agent of that task; empty if no task failed
    * @param ranMillis for how long the job had been running; 0 if it was not running yet
+   * @param elapsedMillis the cluster's elapsed time, or 0 if that was not recorded
    */
   public record Occurrence(
       @Field(1) long wallMillis,
       @Field(2) Attempt attempt,
       @Field(3) String task,
       @Field(4) String agent,
-      @Field(5) long ranMillis) {}
+      @Field(5) long ranMillis,
+      @Field(value = 6, level = RuleLevel.CORRECTED_CLOCKS) long elapsedMillis) {
+    private Occurrence at(long date) {
+      return new Occurrence(date, attempt, task, agent, ranMillis, elapsedMillis);
+    }
+  }
 
   /** Applies the limits. */
   public Failure {
@@ -64,6 +72,13 @@ public record Failure(
   /** Returns the last time at which the failure happened. */
   public Occurrence last() {
     return recent.get(0);
+  }
+
+  /** Returns a copy with other dates. */
+  public Failure redated(LongUnaryOperator date) {
+    List<Occurrence> all =
+        recent.stream().map(one -> one.at(date.applyAsLong(one.wallMillis()))).toList();
+    return new Failure(operator, reason, trace, count, date.applyAsLong(firstWallMillis), all);
   }
 
   boolean isLike(Failure other) {

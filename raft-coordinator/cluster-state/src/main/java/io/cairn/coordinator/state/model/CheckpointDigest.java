@@ -45,6 +45,15 @@ public record CheckpointDigest(
   /** The numbers of a digest, or those of one of its tasks, take at most this in a snapshot. */
   private static final int FIXED_BYTES = 180;
 
+  /** Returns the step that took at least half of a completed checkpoint's time, if there is one. */
+  String slowStep() {
+    long half = cause == null ? durationMillis / 2 : Long.MAX_VALUE;
+    if (stats.alignMillis() > half) {
+      return "alignment";
+    }
+    return stats.localMillis() > half ? "snapshot" : stats.uploadMillis() > half ? "upload" : "";
+  }
+
   /**
    * One task of the checkpoint.
    *

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param clusterId the cluster's id; empty before the event Bootstrap
  * @param elapsedMillis the total monotonic time that all leaders so far have measured. This clock
  *     stands still while there is no leader. All timeouts use it
- * @param wallMillis the newest wall-clock time in the log, for display; it never runs backwards
+ * @param wallMillis the leader's wall clock at the newest log entry, for display
  * @param lastJob the newest job id that was allocated, or 0
  * @param lastIncarnation the newest incarnation number that was granted, or 0. An incarnation is
  *     one run of an agent, which is a worker process
@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param oldLog the finding that the log is an old copy, until a user lets the jobs continue
  * @param timeline the rare events, for people
  * @param kills the recent ends of agents that a job may have caused
+ * @param clockJump the last jump of the wall clock, until it is undone
  */
 @Editable
 public record ClusterState(
@@ -56,7 +57,8 @@ public record ClusterState(
     ClusterLimits limits,
     @Nullable OldLog oldLog,
     Timeline timeline,
-    List<AgentKill.Logged> kills)
+    List<AgentKill.Logged> kills,
+    @Nullable ClockJump clockJump)
     implements HashedWithTexts, ClusterStateEdit.With {
 
   /** Returns the state before the first event. */
@@ -77,7 +79,8 @@ public record ClusterState(
         ClusterLimits.USUAL,
         null,
         Timeline.EMPTY,
-        List.of());
+        List.of(),
+        null);
   }
 
   /** Returns the job with this id, or null if there is none. */
@@ -157,11 +160,26 @@ public record ClusterState(
    */
   public ClusterState with(JobState job) {
     JobState before = jobs.get(job.id());
-    long since =
+    JobState dated =
         before != null && before.status() == job.status()
-            ? before.counters().statusSinceWallMillis()
-            : wallMillis;
-    return withJobs(jobs.plus(job.id(), job.withStatusSince(since)));
+            ? job.withStatusSince(
+                before.counters().statusSinceWallMillis(),
+                before.counters().statusSinceElapsedMillis())
+            : job.withStatusSince(wallMillis, elapsedStamp());
+    return withJobs(jobs.plus(job.id(), dated));
+  }
+
+  /**
+   * Returns the elapsed time to store beside a date, or 0 if the format level has no room for it.
+   */
+  public long elapsedStamp() {
+    return hasLevel(RuleLevel.CORRECTED_CLOCKS) ? elapsedMillis : 0;
+  }
+
+  /** Returns the age of something. Its date counts only if it has no {@link #elapsedStamp}. */
+  public long millisSince(long thenWallMillis, long thenElapsedMillis) {
+    return Math.abs(
+        thenElapsedMillis > 0 ? elapsedMillis - thenElapsedMillis : wallMillis - thenWallMillis);
   }
 
   /**

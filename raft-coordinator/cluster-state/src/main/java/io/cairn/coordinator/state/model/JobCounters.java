@@ -8,6 +8,8 @@ import io.cairn.coordinator.state.failure.FailureHistory;
 import io.cairn.coordinator.state.failure.Restores;
 import io.cairn.coordinator.state.value.Editable;
 import io.cairn.coordinator.state.value.Field;
+import io.cairn.coordinator.state.value.RuleLevel;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The attempt counter and the totals of a job. The totals cover the job's whole life, including
@@ -26,6 +28,8 @@ import io.cairn.coordinator.state.value.Field;
  *     displayed, and not hashed
  * @param backups the times of the newest backups; not hashed
  * @param history the recent failures; not hashed
+ * @param statusSinceElapsedMillis the elapsed time at the last change of the status, or 0; not
+ *     hashed
  */
 @Editable
 public record JobCounters(
@@ -45,7 +49,8 @@ public record JobCounters(
             value = {54, 55},
             level = 13)
         Backups backups,
-    @Field(value = 59, level = SinceLevel.FAILURE_HISTORY, sparse = true) FailureHistory history)
+    @Field(value = 59, level = SinceLevel.FAILURE_HISTORY, sparse = true) FailureHistory history,
+    @Field(value = 63, level = RuleLevel.CORRECTED_CLOCKS) long statusSinceElapsedMillis)
     implements JobCountersEdit.With {
   /** The counters of a new job. */
   public static final JobCounters ZERO =
@@ -59,7 +64,8 @@ public record JobCounters(
           0,
           0,
           Backups.NONE,
-          FailureHistory.NONE);
+          FailureHistory.NONE,
+          0);
 
   public JobCounters plusCompleted() {
     return with().completed(completed + 1).done();
@@ -75,6 +81,21 @@ public record JobCounters(
 
   public JobCounters plusRestore(long wallMillis) {
     return with().restores(restores.plus(wallMillis)).done();
+  }
+
+  /** Returns a copy with other dates. */
+  public JobCounters redated(LongUnaryOperator date) {
+    return with()
+        .restores(new Restores(restores.count(), date.applyAsLong(restores.lastWallMillis())))
+        .statusSinceWallMillis(date.applyAsLong(statusSinceWallMillis))
+        .reasonWallMillis(date.applyAsLong(reasonWallMillis))
+        .backups(
+            new Backups(
+                date.applyAsLong(backups.goodWallMillis()),
+                date.applyAsLong(backups.failedWallMillis())))
+        .history(
+            new FailureHistory(history.groups().stream().map(one -> one.redated(date)).toList()))
+        .done();
   }
 
   void addTo(Hash64 hash) {

@@ -279,10 +279,16 @@ public record JobState(
     return with().spec(now).specHash(now.computeHash()).done();
   }
 
-  JobState withStatusSince(long wallMillis) {
+  JobState withStatusSince(long wallMillis, long elapsedMillis) {
     return counters.statusSinceWallMillis() == wallMillis
+            && counters.statusSinceElapsedMillis() == elapsedMillis
         ? this
-        : withCounters(counters.withStatusSinceWallMillis(wallMillis));
+        : withCounters(
+            counters
+                .with()
+                .statusSinceWallMillis(wallMillis)
+                .statusSinceElapsedMillis(elapsedMillis)
+                .done());
   }
 
   @Override

@@ -1,7 +1,10 @@
 package io.cairn.coordinator.state.model;
 
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
@@ -29,6 +32,12 @@ public record Timeline(
   /** So many alike events keep their own entries, and the last of them takes the repeats. */
   static final int UNFOLDED = 3;
 
+  /**
+   * Different causes keep their own entries, up to this number. Messages that quote a record all
+   * differ, so one entry takes the rest.
+   */
+  static final int CAUSES = 3 * UNFOLDED;
+
   /** After this pause, an event is no repeat any more. */
   private static final long REPEAT_MILLIS = 30 * 60_000;
 
@@ -52,22 +61,35 @@ public record Timeline(
 
   /** Records an event. */
   public Timeline record(TimelineEntry event) {
+    return record(event, true);
+  }
+
+  /** Records an event. Older format levels fold alike events whatever their causes are. */
+  public Timeline record(TimelineEntry event, boolean byCause) {
     TimelineEntry entry = event.withSequence(sequence() + 1);
-    TimelineEntry repeated = repeated(entry);
+    TimelineEntry repeated = repeated(entry, byCause);
     Timeline next =
         repeated == null
             ? plus(entry)
-            : minus(repeated)
-                .plus(
-                    entry
-                        .with()
-                        .firstWallMillis(repeated.firstWallMillis())
-                        .count(repeated.count() + 1)
-                        .done());
+            : minus(repeated).plus(entry.after(repeated, byCause && !entry.hasCauseOf(repeated)));
     while (next.bytes > MAX_BYTES) {
       next = next.minus(next.dispensable(entry.lastWallMillis()));
     }
     return next;
+  }
+
+  /** Returns a copy with other dates. */
+  public Timeline redated(LongUnaryOperator date) {
+    TreePMap<Long, TimelineEntry> all = entries;
+    for (TimelineEntry old : entries.values()) {
+      long last = date.applyAsLong(old.lastWallMillis());
+      long first = Math.min(last, date.applyAsLong(old.firstWallMillis()));
+      if (first != old.firstWallMillis() || last != old.lastWallMillis()) {
+        all =
+            all.plus(old.sequence(), old.with().firstWallMillis(first).lastWallMillis(last).done());
+      }
+    }
+    return new Timeline(all, shares, bytes);
   }
 
   /** Returns whether the same words about the same subject were recorded a short time ago. */
@@ -81,22 +103,26 @@ public record Timeline(
                     && Math.abs(event.lastWallMillis() - other.lastWallMillis()) <= REPEAT_MILLIS);
   }
 
-  private @Nullable TimelineEntry repeated(TimelineEntry event) {
-    TimelineEntry newest = null;
+  private @Nullable TimelineEntry repeated(TimelineEntry event, boolean byCause) {
+    List<TimelineEntry> alike = new ArrayList<>();
     long nextMillis = event.firstWallMillis();
-    int alike = 0;
     Iterator<Long> older = shareOf(event).sequences().descendingIterator();
     for (int i = 0; i < COMPARED && older.hasNext(); i++) {
       TimelineEntry other = entry(older.next());
-      if (nextMillis - other.lastWallMillis() <= REPEAT_MILLIS && event.repeats(other)) {
-        newest = newest == null ? other : newest;
+      if (nextMillis - other.lastWallMillis() <= REPEAT_MILLIS && event.resembles(other)) {
+        alike.add(other);
         nextMillis = other.firstWallMillis();
-        if (other.count() > 1 || ++alike == UNFOLDED) {
-          return newest;
-        }
       }
     }
-    return null;
+    List<TimelineEntry> same =
+        alike.stream().filter(one -> !byCause || event.hasCauseOf(one)).toList();
+    boolean crowded = alike.size() >= CAUSES;
+    if (same.size() >= (crowded ? 1 : UNFOLDED) || same.stream().anyMatch(one -> one.count() > 1)) {
+      return same.get(0);
+    }
+    return crowded
+        ? alike.stream().filter(TimelineEntry::isMixed).findFirst().orElse(alike.get(0))
+        : null;
   }
 
   private TimelineEntry dispensable(long nowWallMillis) {

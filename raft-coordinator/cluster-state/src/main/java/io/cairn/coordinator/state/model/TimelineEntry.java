@@ -47,6 +47,11 @@ public record TimelineEntry(
   private static final Pattern VARYING =
       Pattern.compile("\\x{FDD0}[^\\x{FDD1}]*\\x{FDD1}?|\\b[0-9]+\\b");
 
+  private static final Pattern NUMBERS = Pattern.compile("\\b[0-9]+\\b");
+
+  /** Ends the text of an entry that stands for several causes. */
+  private static final String MIXED = " (the earlier ones differed)";
+
   /** What an entry is about. */
   public enum Kind implements Coded {
     LEADER,
@@ -88,7 +93,8 @@ public record TimelineEntry(
     return String.join(" ", kind.name(), job, job.isEmpty() ? member : "");
   }
 
-  boolean repeats(TimelineEntry other) {
+  /** Returns whether the events are alike, apart from their numbers and their private texts. */
+  boolean resembles(TimelineEntry other) {
     return member.equals(other.member)
         && who.equals(other.who)
         && alarm.equals(other.alarm)
@@ -97,7 +103,33 @@ public record TimelineEntry(
   }
 
   private String shape() {
-    return VARYING.matcher(text).replaceAll("");
+    return VARYING.matcher(text.replace(MIXED, "")).replaceAll("");
+  }
+
+  /** Returns whether an event that {@link #resembles} this one also has the same cause. */
+  boolean hasCauseOf(TimelineEntry other) {
+    return !other.isMixed() && cause().equals(other.cause());
+  }
+
+  boolean isMixed() {
+    return text.endsWith(MIXED);
+  }
+
+  /** The numbers of a command are its point. A slow checkpoint's cause is its longest step. */
+  private String cause() {
+    return kind == Kind.COMMAND || kind == Kind.RESCALE
+        ? text
+        : NUMBERS.matcher(text).replaceAll("") + (checkpoint == null ? "" : checkpoint.slowStep());
+  }
+
+  /** Returns this event together with the earlier ones of an entry. */
+  TimelineEntry after(TimelineEntry earlier, boolean mixed) {
+    boolean fits = bytesOf(text, MIXED) <= Text.MAX_REASON_BYTES;
+    return with()
+        .firstWallMillis(earlier.firstWallMillis)
+        .count(earlier.count + 1)
+        .text(mixed && fits ? text + MIXED : text)
+        .done();
   }
 
   /** Returns an upper bound for the entry's size in a snapshot. */

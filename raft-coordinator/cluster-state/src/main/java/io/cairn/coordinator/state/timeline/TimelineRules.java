@@ -79,7 +79,7 @@ public final class TimelineRules implements Transitions {
         || change.isProgress()) {
       return change;
     }
-    // The state's own time would stand still after a clock has once been ahead.
+    // Before format level 15, the state's own time stands still after a clock has been ahead.
     TimelineRules rules = new TimelineRules(change, batch.wallMillis());
     if (!change.before().hasLevel(RuleLevel.TIMELINE)) {
       rules.inherit(change.before());
@@ -97,7 +97,7 @@ public final class TimelineRules implements Transitions {
     rules.compare(change);
     Timeline timeline = after.timeline();
     for (TimelineEntry entry : rules.entries) {
-      timeline = timeline.record(entry);
+      timeline = timeline.record(entry, after.hasLevel(RuleLevel.CAREFUL_HEALING));
     }
     return rules.entries.isEmpty()
         ? change

@@ -89,5 +89,8 @@ public final class RuleLevel {
    */
   public static final int CAREFUL_HEALING = 15;
 
+  /** The cluster's dates follow a corrected clock, and failures are timed by the elapsed time. */
+  public static final int CORRECTED_CLOCKS = 15;
+
   private RuleLevel() {}
 }

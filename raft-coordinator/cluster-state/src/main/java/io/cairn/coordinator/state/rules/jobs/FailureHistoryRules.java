@@ -48,8 +48,9 @@ public final class FailureHistoryRules {
       ClusterState state, JobState job, String task, String agent) {
     long since = job.counters().statusSinceWallMillis();
     boolean ran = job.status() == JobStatus.RUNNING && since > 0;
-    long ranMillis = ran ? Math.max(0, state.wallMillis() - since) : 0;
-    return new Failure.Occurrence(state.wallMillis(), job.attemptNumber(), task, agent, ranMillis);
+    long ranMillis = ran ? state.millisSince(since, job.counters().statusSinceElapsedMillis()) : 0;
+    return new Failure.Occurrence(
+        state.wallMillis(), job.attemptNumber(), task, agent, ranMillis, state.elapsedStamp());
   }
 
   private static JobState with(ClusterState state, JobState job, Failure failure) {
