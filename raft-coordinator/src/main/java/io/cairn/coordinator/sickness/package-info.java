@@ -10,7 +10,9 @@
  * leader, {@code Examiner} gathers that evidence, with {@code UploadStalls} and {@code
  * FailurePlaces}. Placement reads the resulting {@code Diagnosis}, and {@code HealthDuties}
  * proposes exclusions and evictions, which the state machine bounds. {@code SicknessWatch} and
- * {@code Abdication} make a sick leader hand over or halt.
+ * {@code Abdication} make a sick leader hand over or halt. An agent's {@code ResourceWatch} reports
+ * what its jobs have used up, {@code Suspects} finds the guilty job, and {@code ExitBudget} lets
+ * one agent of a pool exit at a time.
  */
 @NullMarked
 package io.cairn.coordinator.sickness;
