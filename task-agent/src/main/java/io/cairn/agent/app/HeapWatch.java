@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,7 @@ final class HeapWatch implements AutoCloseable {
   /** The heap is exhausted when less than this share of it can be allocated. */
   private static final int LEAST_PERCENT = 5;
 
-  /** It has recovered when this share is free. A failed task frees a little in any case. */
+  /** After a task has run out of memory, this share must be free. Its end frees a little anyway. */
   private static final int RECOVERED_PERCENT = 15;
 
   /** A trial that is still running counts as failing while collections take this share of time. */
@@ -62,6 +63,13 @@ final class HeapWatch implements AutoCloseable {
 
     /** Returns for how long the collectors have paused the process so far. */
     long pausedMillis();
+
+    /**
+     * Returns whether a trial may fail although the tasks can go on. ZGC clears the trial's soft
+     * reference whenever an allocation waits for it. It never thrashes, but soon throws an error if
+     * the heap is really full, so its heap is tried only after such an error.
+     */
+    boolean failsTrialsEarly();
   }
 
   private final Heap heap;
@@ -79,6 +87,7 @@ final class HeapWatch implements AutoCloseable {
   private int fullLooks;
 
   private long pausedMillis;
+  private boolean afterError;
 
   HeapWatch(Heap heap) {
     this.heap = heap;
@@ -91,6 +100,7 @@ final class HeapWatch implements AutoCloseable {
         ManagementFactory.getGarbageCollectorMXBeans().stream()
             .filter(collector -> !collector.getName().endsWith("Cycles"))
             .toArray(GarbageCollectorMXBean[]::new);
+    boolean zgc = Stream.of(collectors).anyMatch(one -> one.getName().startsWith("ZGC"));
     return new HeapWatch(
         new Heap() {
           @Override
@@ -110,6 +120,11 @@ final class HeapWatch implements AutoCloseable {
               millis += collector.getCollectionTime();
             }
             return millis;
+          }
+
+          @Override
+          public boolean failsTrialsEarly() {
+            return zgc;
           }
         });
   }
@@ -213,8 +228,8 @@ final class HeapWatch implements AutoCloseable {
     } else {
       looks = !trialPassed ? looks + Math.max(1, thrashed) : ranOut.get() ? 1 : 0;
       exhaustedLooks = looks;
-      ranOut.set(false);
-      trialPercent = looks > 0 ? RECOVERED_PERCENT : LEAST_PERCENT;
+      afterError = ranOut.getAndSet(false) || (afterError && looks > 0);
+      trialPercent = afterError ? RECOVERED_PERCENT : heap.failsTrialsEarly() ? 0 : LEAST_PERCENT;
     }
     if (looks >= EXHAUSTED_LOOKS) {
       fatal = true;

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class HeapWatchTest {
   private int livePercent;
   private long pausedMillis;
+  private boolean zgc;
 
   /** Garbage fills whatever is not live. */
   private final HeapWatch heap =
@@ -33,6 +34,11 @@ final class HeapWatchTest {
             public long pausedMillis() {
               return pausedMillis;
             }
+
+            @Override
+            public boolean failsTrialsEarly() {
+              return zgc;
+            }
           });
 
   private void looks(int count, int live) {
@@ -47,6 +53,24 @@ final class HeapWatchTest {
   void aHeapThatIsOnlyWellFilledIsNotExhausted() {
     looks(1_000, 94);
     assertFalse(heap.isExhausted());
+  }
+
+  @Test
+  void aTrialThatFailsByChanceEndsNoProcessWhoseTasksGoOn() {
+    looks(HeapWatch.FULL_LOOKS + 1, 97);
+    assertTrue(heap.isExhausted());
+    looks(100, 90);
+    assertFalse(heap.isExhausted());
+  }
+
+  @Test
+  void withZgcOnlyARealErrorCanEndTheProcess() {
+    zgc = true;
+    looks(100, 97);
+    assertFalse(heap.isExhausted());
+    heap.taskRanOut();
+    looks(HeapWatch.EXHAUSTED_LOOKS, 97);
+    assertTrue(heap.isFatal());
   }
 
   @Test
