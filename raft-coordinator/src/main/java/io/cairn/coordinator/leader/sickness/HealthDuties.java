@@ -284,7 +284,7 @@ public final class HealthDuties {
     ActionKey key = ActionKey.of(ActionKey.Kind.REMARK);
     if (state.hasLevel(RuleLevel.CAREFUL_HEALING) && !plan.isBegun(key)) {
       TimelineEntry entry =
-          TimelineEntry.of(state.wallMillis(), TimelineEntry.Kind.EXCLUSION, text)
+          TimelineEntry.of(state.wallMillis(), TimelineEntry.Kind.AGENT, text)
               .withJob(job)
               .withMember(agent.value());
       if (!state.timeline().hasRecently(entry)) {

@@ -129,7 +129,7 @@ public final class TimelineRules implements Transitions {
   /** Records the events that say themselves what has happened. */
   private void stated() {
     if (change.event() instanceof TimelineEvent.AlarmChanged alarm) {
-      Kind kind = alarm.key().isEmpty() ? Kind.EXCLUSION : Kind.ALARM;
+      Kind kind = alarm.key().isEmpty() ? Kind.AGENT : Kind.ALARM;
       entries.add(
           TimelineEntry.of(nowMillis - alarm.agoMillis(), kind, alarm.text())
               .about(change.after().jobNamed(alarm.job()))
