@@ -7,6 +7,7 @@ import io.cairn.coordinator.protocol.CheckpointStatus;
 import io.cairn.coordinator.protocol.snapshot.SnapshotPhase;
 import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import io.cairn.coordinator.state.event.AgentEvent;
+import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.event.VersionEvent;
@@ -61,7 +62,11 @@ final class Restarts {
         return now.kind() + " " + now.status();
       }
     }
-    return FAILURE;
+    CheckpointState cut = old.completedCut();
+    boolean committed =
+        event instanceof CheckpointEvent.SinkCommitted
+            || event instanceof VersionEvent.ChangeOverdue;
+    return cut != null && committed ? cut.kind() + " " + cut.status() : FAILURE;
   }
 
   /** Whether an attempt ends with it. */

@@ -246,7 +246,7 @@ final class UpgradeCheck {
             || world.exempt(Exemption.ROLLBACK_WITHOUT_SLOTS, lacksSlots(before, job, upgrade))
             || world.exempt(
                 Exemption.ROLLBACK_AFTER_LATE_SLOTS,
-                event instanceof VersionEvent.UpgradeOverdue && gotSlotsLate(before, job, upgrade)),
+                event instanceof VersionEvent.ChangeOverdue && gotSlotsLate(before, job, upgrade)),
         "a good upgrade is rolled back though only coordinators failed: %s",
         upgrade.reason());
     if (old == null || old.versions().starting() == null) {

@@ -125,7 +125,7 @@ class UpgradeSimulationTest {
   @Tag("simulator")
   void aSinkThatIsRemovedBeforeItHasCommittedTheCut() throws Exception {
     mustBeFound(
-        "has not committed the cut", RULES + "changes.UpgradeSteps", "uncommittedSink", "none");
+        "has not committed the cut", RULES + "changes.ChangeRules", "uncommittedSink", "none");
   }
 
   @Test

@@ -28,6 +28,15 @@ public interface BareOperator {
   default void running() throws Exception {}
 
   /**
+   * Returns whether all code for which this task answers has been restored and opened, if that
+   * happens after {@link #running}. A rescale is final only when this is true for all tasks. The
+   * task asks after each step, until the answer is true.
+   */
+  default boolean isOpen() {
+    return true;
+  }
+
+  /**
    * Handles a message from an input edge. The bytes are valid only during this call.
    *
    * @param sender the index of the sending task within its operator

@@ -20,6 +20,7 @@ import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.RestoreOrigin;
 import io.cairn.coordinator.state.model.RestoreWish;
 import io.cairn.coordinator.state.model.Upgrade;
+import io.cairn.coordinator.state.rules.changes.ChangeRules;
 import io.cairn.coordinator.state.rules.changes.RollbackRules;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.OperatorRestore;
@@ -69,6 +70,7 @@ final class TaskRestores {
     CheckpointId from = attempt.restoreFrom();
     deploy.setNewCode(job.versions().starting() != null);
     deploy.setKeepLaterTransactions(RollbackRules.needsLaterTransactions(job));
+    deploy.setRescaleOnTrial(ChangeRules.isRescaleOnTrial(state, job));
     CutReturn back = job.versions().starting() == null ? null : job.versions().returning();
     RestoreOrigin origin = back == null ? job.savepoints().origin() : back.origin();
     if (from.isNone() && origin != null) {

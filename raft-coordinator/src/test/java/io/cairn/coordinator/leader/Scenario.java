@@ -21,6 +21,7 @@ import io.cairn.coordinator.leader.plan.Plan;
 import io.cairn.coordinator.leader.plan.Preparations;
 import io.cairn.coordinator.leader.sickness.Examiner;
 import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
@@ -381,6 +382,13 @@ public final class Scenario {
 
   public void complete(long checkpoint) {
     apply(new CheckpointEvent.MetadataDurable(JOB, new CheckpointId(checkpoint), 100, 1));
+    CheckpointState cut = job().completedCut();
+    // The attempt of a drain or a rescale ends when its sinks have committed.
+    if (cut != null && cut.kind() != CheckpointKind.UPGRADE) {
+      for (int sink : job().spec().graph().sinks()) {
+        apply(new CheckpointEvent.SinkCommitted(JOB, cut.attempt(), sink, cut.id()));
+      }
+    }
   }
 
   public void elapse(long millis) {

@@ -125,7 +125,9 @@ final class AttemptPreparation {
             deploy.getTransactionsCommitted(),
             wholeJob(code.definition().plan().keyGroups()),
             deploy.getChange().getRollback(),
-            deploy.getKeepLaterTransactions()),
+            deploy.getKeepLaterTransactions(),
+            deploy.getCutContinued(),
+            deploy.getRescaleOnTrial()),
         FormatLevel.told(deploy.getFormatLevel()),
         badRecordPolicies(),
         deploy.getSpec().getName());

@@ -340,9 +340,9 @@ final class ChainThread implements Runnable {
         throw new ChannelException(tasks.shown() + ": not all senders have connected in time");
       }
       processingSince = System.nanoTime();
-      tasks.tasks().forEach(task -> owner.running(task.task()));
+      boolean open = reportIfOpen();
       machine.running();
-      process(machine);
+      process(machine, open);
       // User code may throw anything. Report the failure before closing the user code. Closing may
       // be slow, and meanwhile the neighbouring tasks would report their broken channels as the
       // cause.
@@ -356,14 +356,30 @@ final class ChainThread implements Runnable {
     }
   }
 
+  /**
+   * Reports that the tasks run, and returns true, unless a rescale waits for a bare operator to
+   * open. Otherwise the rescale would be final before Flink's operators have been tried.
+   */
+  private boolean reportIfOpen() {
+    if (tasks.first().spec().inherited().onTrial()
+        && !bareOperator().map(BareOperator::isOpen).orElse(true)) {
+      return false;
+    }
+    tasks.tasks().forEach(task -> owner.running(task.task()));
+    return true;
+  }
+
   /** Runs the steps of the state machine until the thread is interrupted or a task fails. */
-  private void process(Machine machine) throws Exception {
+  private void process(Machine machine, boolean openAtFirst) throws Exception {
     ChainInbox inbox = tasks.inbox();
     ChainTurns turns = new ChainTurns(machine, inbox, System::nanoTime, System::currentTimeMillis);
     thread = Thread.currentThread();
+    boolean open = openAtFirst;
     while (!Thread.currentThread().isInterrupted()) {
       finishedTurns.setOpaque(finishedTurns.getPlain() + 1);
-      if (!turns.next()) {
+      boolean more = turns.next();
+      open = open || reportIfOpen();
+      if (!more) {
         inbox.await(turns.untilNanos(), turns.barriersWanted(), machine.callShare());
       }
     }

@@ -31,6 +31,8 @@ import java.util.regex.Pattern;
  * @param rollback whether the code is a previous version. The command has then dropped states by
  *     itself, which is no consent to a loss of records.
  * @param keepsLater whether sinks are to keep the transactions of later checkpoints
+ * @param continued whether the job returns to a cut from which a later version has gone on
+ * @param onTrial whether the job goes back to its old parallelism unless all its operators open
  */
 public record InheritedStates(
     boolean checked,
@@ -38,7 +40,9 @@ public record InheritedStates(
     boolean committed,
     Optional<StoredJob> wholeJob,
     boolean rollback,
-    boolean keepsLater) {
+    boolean keepsLater,
+    boolean continued,
+    boolean onTrial) {
 
   /** Follows an operator's id in {@link #dropped} to say that its unfinished work may be lost. */
   public static final String UNFINISHED = "/cairn.unfinished";
@@ -56,17 +60,25 @@ public record InheritedStates(
 
   /** Creates the rules for a job whose tasks see only their own snapshots. */
   public InheritedStates(boolean checked, Set<String> dropped, boolean committed) {
-    this(checked, dropped, committed, Optional.empty(), false, false);
+    this(checked, dropped, committed, Optional.empty(), false, false, false, false);
   }
 
   /** Returns a copy with the snapshots of all old tasks. */
   public InheritedStates with(StoredJob all) {
-    return new InheritedStates(checked, dropped, committed, Optional.of(all), rollback, keepsLater);
+    return new InheritedStates(
+        checked, dropped, committed, Optional.of(all), rollback, keepsLater, continued, onTrial);
   }
 
   /** Returns a copy that says whether the code is a previous version. */
   public InheritedStates inRollback(boolean returns) {
-    return new InheritedStates(checked, dropped, committed, wholeJob, returns, keepsLater);
+    return new InheritedStates(
+        checked, dropped, committed, wholeJob, returns, keepsLater, continued, onTrial);
+  }
+
+  /** Returns a copy that says whether a later version has gone on from the checkpoint. */
+  public InheritedStates ofContinuedCut(boolean is) {
+    return new InheritedStates(
+        checked, dropped, committed, wholeJob, rollback, keepsLater, is, onTrial);
   }
 
   /** Copies the set. */

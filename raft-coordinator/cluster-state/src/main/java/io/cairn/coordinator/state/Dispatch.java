@@ -23,6 +23,7 @@ import io.cairn.coordinator.state.rules.attempts.AttemptFailures;
 import io.cairn.coordinator.state.rules.attempts.AttemptRules;
 import io.cairn.coordinator.state.rules.attempts.HoldRules;
 import io.cairn.coordinator.state.rules.attempts.TaskRules;
+import io.cairn.coordinator.state.rules.changes.ChangeRules;
 import io.cairn.coordinator.state.rules.changes.MoveRules;
 import io.cairn.coordinator.state.rules.changes.RescaleRules;
 import io.cairn.coordinator.state.rules.changes.RollbackRules;
@@ -93,7 +94,7 @@ public final class Dispatch {
     on(JobEvent.JobHeld.class, HoldRules::killsAgents);
     on(AgentEvent.AgentKilled.class, KillRules::killed);
     on(JobEvent.LoadMeasured.class, ofJob(RescaleRules::measured));
-    on(VersionEvent.UpgradeOverdue.class, ofJob(UpgradeSteps::overdue));
+    on(VersionEvent.ChangeOverdue.class, ofJob(ChangeRules::overdue));
     on(VersionEvent.OperatorsTried.class, ofJob(UpgradeSteps::tried));
     on(VersionEvent.CutGivenUp.class, ofJob(UpgradeSteps::cutGivenUp));
     on(VersionEvent.CutExpired.class, ofJob(KeptCuts::expired));
@@ -143,7 +144,7 @@ public final class Dispatch {
     if (!verdict.outcome().isAccepted()) {
       return verdict;
     }
-    ClusterState stepped = UpgradeSteps.after(verdict.next(), event);
+    ClusterState stepped = ChangeRules.after(verdict.next(), event);
     return new Verdict(SlotRules.after(state, stepped, event), verdict.outcome());
   }
 

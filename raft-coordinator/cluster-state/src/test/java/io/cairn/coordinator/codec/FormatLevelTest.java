@@ -183,7 +183,7 @@ class FormatLevelTest {
         Samples.upgrade(6, "third", third, List.of("read/count"), Map.of(Setting.RETAINED, 5L)));
     events.add(Samples.start(6, 3, 4, 1, place));
     events.add(Samples.status(6, 4, 0, TaskPhase.RUNNING, 0));
-    events.add(new VersionEvent.UpgradeOverdue(new JobId(6)));
+    events.add(new VersionEvent.ChangeOverdue(new JobId(6)));
     events.add(Samples.status(6, 4, 0, TaskPhase.FAILED, 0));
     return events;
   }

@@ -309,7 +309,7 @@ class SchemaDecodingTest {
             Samples.spec("copied", graph, Samples.POLICY.with(Setting.STANDBY_COPIES, 1))),
         new JobEvent.SubmitJob("libraries", FormatLevelTest.jobWithLibraries()),
         Samples.upgrade(1, "upgrade", Samples.spec("job", graph, Samples.POLICY), "read/position"),
-        new VersionEvent.UpgradeOverdue(job),
+        new VersionEvent.ChangeOverdue(job),
         new JobEvent.JobHeld(job, new Attempt(3), "3 agents ran out of memory"),
         new CheckpointEvent.BackupEnded(job, true),
         new CheckpointEvent.BackupEnded(job, false),

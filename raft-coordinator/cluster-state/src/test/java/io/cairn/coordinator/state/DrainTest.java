@@ -73,7 +73,7 @@ class DrainTest {
     Scenario scenario = running().then(drain(true, "r1")).then(relocate());
     assertTrue(scenario.last().isAccepted());
     assertTrue(attempt(scenario).relocating());
-    scenario.allAcked(1, 2).then(Samples.durable(1, 2));
+    scenario.allAcked(1, 2).then(Samples.durable(1, 2)).allCommitted();
     assertEquals(JobStatus.RESTARTING, scenario.job().status());
     assertEquals(AttemptStatus.ENDED, attempt(scenario).status());
     assertEquals(0, scenario.job().budget().failuresInRow(), "a move is no failure");
@@ -102,7 +102,7 @@ class DrainTest {
     assertEquals(JobStatus.RUNNING, scenario.job().status());
     assertFalse(scenario.then(Samples.request(1, CheckpointKind.PERIODIC, "")).last().isAccepted());
     assertTrue(scenario.then(relocate()).last().isAccepted());
-    scenario.allAcked(1, 3).then(Samples.durable(1, 3));
+    scenario.allAcked(1, 3).then(Samples.durable(1, 3)).allCommitted();
     assertEquals(JobStatus.RESTARTING, scenario.job().status());
   }
 

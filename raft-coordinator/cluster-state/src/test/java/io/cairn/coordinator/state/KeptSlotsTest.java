@@ -225,7 +225,7 @@ class KeptSlotsTest {
     SeveralJobs cluster = SeveralJobs.withAgents(4).run(SHOP, "a1").checkpoint("shop");
     cluster.upgrade("shop", Samples.withJar(SHOP, '2'));
     long limit = cluster.job("shop").versions().inProgress().request().timeoutMillis();
-    Event overdue = new VersionEvent.UpgradeOverdue(cluster.job("shop").id());
+    Event overdue = new VersionEvent.ChangeOverdue(cluster.job("shop").id());
 
     cluster.passing(2 * limit).lose("a1").passing(limit - 10).then(overdue);
     assertEquals(UpgradeStatus.PREPARING, cluster.job("shop").versions().upgrade().status());
@@ -239,7 +239,7 @@ class KeptSlotsTest {
     cluster.upgrade("shop", Samples.withJar(SHOP, '2')).cutForUpgrade("shop").drain("a1");
     long limit = cluster.job("shop").versions().inProgress().request().timeoutMillis();
 
-    cluster.passing(limit).then(new VersionEvent.UpgradeOverdue(cluster.job("shop").id()));
+    cluster.passing(limit).then(new VersionEvent.ChangeOverdue(cluster.job("shop").id()));
     String reason = cluster.job("shop").versions().upgrade().reason();
     assertTrue(reason.startsWith("timed out after " + limit + " ms: 4 slots are needed"), reason);
   }

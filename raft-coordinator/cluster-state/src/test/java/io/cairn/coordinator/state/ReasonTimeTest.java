@@ -41,7 +41,8 @@ final class ReasonTimeTest {
     s.then(new JobEvent.RescaleJob("r", s.job().id(), 2, new TreeMap<>(), "ada"))
         .then(Samples.request(1, CheckpointKind.RESCALE, ""))
         .allAcked(2, 1)
-        .then(Samples.durable(1, 1));
+        .then(Samples.durable(1, 1))
+        .allCommitted();
     assertEquals(6, s.job().spec().graph().taskCount());
     assertEquals("read/0 failed: why", s.job().reason());
     assertEquals(2_000_000, s.job().counters().reasonWallMillis());

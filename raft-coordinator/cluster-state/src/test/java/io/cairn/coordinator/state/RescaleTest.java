@@ -64,7 +64,7 @@ class RescaleTest {
   }
 
   private static Scenario cut() {
-    return cutting().allAcked(1, 2).then(durable(1, 2));
+    return cutting().allAcked(1, 2).then(durable(1, 2)).allCommitted();
   }
 
   private static List<Integer> parallelism(Scenario scenario) {
@@ -95,7 +95,8 @@ class RescaleTest {
             .then(rescale(2))
             .then(request(1, CheckpointKind.RESCALE, ""))
             .allAcked(1, 2)
-            .then(durable(1, 2));
+            .then(durable(1, 2))
+            .allCommitted();
     assertEquals(List.of(1, 2, 2), parallelism(scenario));
     assertTrue(scenario.job().spec().graph().operators().get(0).fixed());
   }
@@ -116,7 +117,7 @@ class RescaleTest {
     Scenario scenario = cutting();
     assertEquals(JobStatus.RUNNING, scenario.job().status());
     assertEquals(new CheckpointId(1), scenario.checkpoint(2).base());
-    scenario.allAcked(1, 2).then(durable(1, 2));
+    scenario.allAcked(1, 2).then(durable(1, 2)).allCommitted();
     assertEquals(JobStatus.RESTARTING, scenario.job().status());
     assertEquals(List.of(2, 2, 2), parallelism(scenario));
     assertEquals(0, scenario.job().budget().failuresInRow());

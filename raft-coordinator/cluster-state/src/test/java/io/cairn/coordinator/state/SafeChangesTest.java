@@ -98,7 +98,7 @@ class SafeChangesTest extends VersionsFixture {
   }
 
   private void overdueAfter(long millis) {
-    scenario.passing(millis).then(new VersionEvent.UpgradeOverdue(JOB));
+    scenario.passing(millis).then(new VersionEvent.ChangeOverdue(JOB));
   }
 
   private boolean awaitsSink() {

@@ -100,6 +100,15 @@ public final class Scenario {
         .then(Samples.durable(1, checkpoint));
   }
 
+  /** Every sink of job 1 confirms its commit of the newest checkpoint. */
+  public Scenario allCommitted() {
+    JobState job = job();
+    for (int task : job.spec().graph().sinks()) {
+      then(Samples.committed(1, job.attemptNumber().value(), task, job.newestCompleted().value()));
+    }
+    return this;
+  }
+
   /** Every source of job 1 reports its end. */
   public Scenario sourcesEnd(long attempt) {
     for (int task : job().spec().graph().sources()) {

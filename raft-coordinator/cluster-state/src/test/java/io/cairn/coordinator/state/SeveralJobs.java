@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.AgentEvent;
@@ -210,7 +211,15 @@ public final class SeveralJobs {
     long id = job.id().value();
     long checkpoint = job.lastCheckpoint().value();
     eachTask(name, task -> Samples.inlineAck(id, job.attemptNumber().value(), task, checkpoint));
-    return then(Samples.durable(id, checkpoint)).accepted();
+    then(Samples.durable(id, checkpoint)).accepted();
+    CheckpointState cut = job(name).completedCut();
+    // The attempt of a drain or a rescale ends when its sinks have committed.
+    if (cut != null && cut.kind() != CheckpointKind.UPGRADE) {
+      for (int sink : job.spec().graph().sinks()) {
+        then(Samples.committed(id, cut.attempt().value(), sink, checkpoint)).accepted();
+      }
+    }
+    return this;
   }
 
   @CanIgnoreReturnValue

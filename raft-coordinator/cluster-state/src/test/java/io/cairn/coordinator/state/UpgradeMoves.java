@@ -7,6 +7,7 @@ import io.cairn.coordinator.state.event.VersionEvent;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.graph.OperatorNode;
 import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobChange;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
@@ -41,10 +42,13 @@ final class UpgradeMoves {
     versions = state.hasLevel(RuleLevel.ROLLBACK);
     Upgrade upgrade = job.versions().inProgress();
     if (upgrade != null && random.nextInt(12) == 0) {
-      return new VersionEvent.UpgradeOverdue(job.id());
+      return new VersionEvent.ChangeOverdue(job.id());
     }
     if (upgrade != null && upgrade.status() == UpgradeStatus.PREPARING && random.nextInt(6) == 0) {
       return Samples.request(job.id().value(), CheckpointKind.UPGRADE, "");
+    }
+    if (state.hasLevel(RuleLevel.COMMITTED_CUTS) && JobChange.committing(state, job) != null) {
+      return new VersionEvent.ChangeOverdue(job.id());
     }
     if (KeptCuts.dueElapsedMillis(state, job) <= state.elapsedMillis()) {
       return new VersionEvent.CutExpired(job.id());

@@ -51,7 +51,7 @@ class UpgradeTest {
           .withGraph(
               new JobGraph(
                   List.of(OperatorNode.of("read", OperatorNode.Kind.SOURCE, 1)), List.of(), 128));
-  private static final Event OVERDUE = new VersionEvent.UpgradeOverdue(JOB);
+  private static final Event OVERDUE = new VersionEvent.ChangeOverdue(JOB);
 
   /** Checkpoint 1 is complete, and the upgrade is requested. */
   private static Scenario preparing(JobSpec to, String... dropped) {

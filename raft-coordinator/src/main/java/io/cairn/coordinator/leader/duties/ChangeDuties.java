@@ -16,13 +16,14 @@ import io.cairn.coordinator.state.model.PendingDrain;
 import io.cairn.coordinator.state.model.PendingStop;
 import io.cairn.coordinator.state.model.PendingUpgrade;
 import io.cairn.coordinator.state.model.Upgrade;
+import io.cairn.coordinator.state.rules.changes.ChangeRules;
 import io.cairn.coordinator.state.rules.changes.UpgradeCut;
 import io.cairn.coordinator.state.rules.changes.UpgradeSteps;
 
 /**
  * Plans the leader's part in the pending changes of a job. The leader requests the cut of a {@link
- * JobChange} and the first checkpoint of a new version, and it reports an upgrade that takes too
- * long. The state machine takes all other steps by itself.
+ * JobChange} and the first checkpoint of a new version, and it reports a step that takes too long.
+ * The state machine takes all other steps by itself.
  *
  * <p>A cut is requested only when no other checkpoint is in progress, because the end of the
  * attempt would abort that checkpoint. A job with large state also waits until its next agents have
@@ -32,11 +33,11 @@ public final class ChangeDuties {
   private ChangeDuties() {}
 
   public static void plan(Plan.Builder plan, JobState job) {
-    if (plan.isDue(UpgradeSteps.deadlineElapsedMillis(plan.view().state(), job))) {
+    if (plan.isDue(ChangeRules.deadlineElapsedMillis(plan.view().state(), job))) {
       plan.offer(
           new Action.Propose(
               ActionKey.of(ActionKey.Kind.ABORT, job.id()),
-              new VersionEvent.UpgradeOverdue(job.id())));
+              new VersionEvent.ChangeOverdue(job.id())));
     }
   }
 
@@ -46,6 +47,9 @@ public final class ChangeDuties {
    * @return whether a change suspends the job's periodic checkpoints
    */
   static boolean requestCut(Plan.Builder plan, JobState job) {
+    if (JobChange.committing(plan.view().state(), job) != null) {
+      return true;
+    }
     for (JobChange change : JobChange.pending(plan.view().state(), job)) {
       if (change instanceof PendingStop pending) {
         // A job that waits to try its stop again can be moved meanwhile.

@@ -109,6 +109,11 @@ public final class ControlTask implements BareOperator {
   }
 
   @Override
+  public boolean isOpen() {
+    return control().allReady();
+  }
+
+  @Override
   public boolean isExhausted() {
     return control().isExhausted();
   }

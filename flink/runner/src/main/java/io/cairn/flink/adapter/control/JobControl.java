@@ -331,7 +331,8 @@ final class JobControl {
     }
   }
 
-  private boolean allReady() {
+  /** Returns whether all subtasks have restored and opened their operators. */
+  boolean allReady() {
     return subtasks.stream().allMatch(Subtasks::allReady);
   }
 

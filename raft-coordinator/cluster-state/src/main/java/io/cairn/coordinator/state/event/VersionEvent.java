@@ -20,9 +20,9 @@ public sealed interface VersionEvent extends Event, OfJob {
     }
   }
 
-  /** The time limit for the present step of a job's upgrade has passed. */
+  /** The time limit for the present step of a job's upgrade, rescale or drain has passed. */
   @Field(value = 36, level = 11)
-  record UpgradeOverdue(@Field(1) JobId job) implements VersionEvent {}
+  record ChangeOverdue(@Field(1) JobId job) implements VersionEvent {}
 
   /** These operators of a new version have emitted or read a record in this attempt. */
   @Field(value = 40, level = RuleLevel.PROBATION)

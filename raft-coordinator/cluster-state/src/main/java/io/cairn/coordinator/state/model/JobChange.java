@@ -1,6 +1,7 @@
 package io.cairn.coordinator.state.model;
 
 import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.graph.JobGraph;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ public sealed interface JobChange
   enum Phase {
     /** The job runs as before, or waits to run. The leader may be copying its state. */
     REQUESTED,
-    /** The sources have been told to stop for the cut. */
+    /** The sources have been told to stop for the cut, which the sinks then commit. */
     CUTTING,
     /** The job has its new graph or version, but goes back if that does not run. */
     SWITCHED
@@ -75,6 +76,15 @@ public sealed interface JobChange
       }
     }
     return null;
+  }
+
+  /**
+   * Returns the change whose cut the running attempt has completed, or null. The attempt then only
+   * lives on so that its sinks can commit that cut.
+   */
+  static @Nullable JobChange committing(ClusterState state, JobState job) {
+    CheckpointState cut = job.completedCut();
+    return cut == null ? null : cutBy(state, job, cut.kind());
   }
 
   /**

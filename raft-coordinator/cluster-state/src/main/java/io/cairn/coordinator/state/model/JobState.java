@@ -337,6 +337,14 @@ public record JobState(
     return hash.end();
   }
 
+  /** Returns the newest checkpoint if it is a cut of the attempt that still runs, or else null. */
+  public @Nullable CheckpointState completedCut() {
+    CheckpointState newest = status == JobStatus.RUNNING ? checkpoint(newestCompleted()) : null;
+    return newest != null && newest.kind().isCut() && newest.attempt().equals(attemptNumber())
+        ? newest
+        : null;
+  }
+
   /** Returns whether the job is on its way to its end, or a user has asked it to stop. */
   public boolean isStopping() {
     CheckpointState newest = checkpoint(newestCompleted());

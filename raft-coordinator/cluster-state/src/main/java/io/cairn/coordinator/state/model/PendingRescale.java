@@ -2,6 +2,7 @@ package io.cairn.coordinator.state.model;
 
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.graph.JobGraph;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,9 @@ public record PendingRescale(@Override JobState job, int formatLevel) implements
     if (job.scale().wish() == null) {
       return Phase.SWITCHED;
     }
-    return job.unfinished().stream().anyMatch(open -> open.kind() == CheckpointKind.RESCALE)
+    CheckpointState cut = job.completedCut();
+    return (cut != null && cut.kind() == CheckpointKind.RESCALE)
+            || job.unfinished().stream().anyMatch(open -> open.kind() == CheckpointKind.RESCALE)
         ? Phase.CUTTING
         : Phase.REQUESTED;
   }

@@ -92,5 +92,14 @@ public final class RuleLevel {
   /** The cluster's dates follow a corrected clock, and failures are timed by the elapsed time. */
   public static final int CORRECTED_CLOCKS = 15;
 
+  /**
+   * The sinks commit the cut of every change before the attempt ends, and a rescale is taken back
+   * without a failure unless all operators open.
+   */
+  public static final int COMMITTED_CUTS = 15;
+
+  /** The history of versions records from which cuts a later version has gone on. */
+  public static final int CONTINUED_CUTS = 15;
+
   private RuleLevel() {}
 }

@@ -12,11 +12,10 @@ import io.cairn.coordinator.state.model.AttemptStatus;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
-import io.cairn.coordinator.state.model.Upgrade;
 import io.cairn.coordinator.state.rules.Verdict;
+import io.cairn.coordinator.state.rules.changes.ChangeRules;
 import io.cairn.coordinator.state.rules.changes.RescaleRules;
 import io.cairn.coordinator.state.rules.changes.StopRules;
-import io.cairn.coordinator.state.rules.changes.UpgradeRules;
 import io.cairn.coordinator.state.rules.jobs.FailureHistoryRules;
 import io.cairn.coordinator.state.rules.jobs.JobRules;
 import io.cairn.coordinator.state.rules.jobs.SinkRules;
@@ -50,33 +49,8 @@ public final class TaskRules {
       return Verdict.ignored(state, "attempt " + event.attempt() + " is not live");
     }
     AttemptTask known = attempt.tasks().get(event.task());
-    Upgrade upgrade = job.versions().starting();
-    if (event.phase() == TaskPhase.FAILED && upgrade != null) {
-      String reason = graph.taskName(event.task()) + " failed: " + event.reason();
-      Upgrade failed = UpgradeRules.blamingState(state, upgrade, failsOnState(job, known, event));
-      return Verdict.accepted(UpgradeRules.rollBack(state, job, failed, reason));
-    }
-    if (event.phase() == TaskPhase.FAILED && !attempt.status().isLive()) {
-      return Verdict.accepted(RegionRules.failMore(state, job, task -> task == event.task()));
-    }
     if (event.phase() == TaskPhase.FAILED) {
-      boolean excused = event.storeOutage() || runsOnExcludedAgent(state, attempt);
-      JobState kept = JobRules.excusedIf(excused, state, RescaleRules.takenBack(job));
-      boolean back = job.scale().unproven();
-      String why = back ? "not rescaled, for with the new parallelism " : "";
-      String reason = why + graph.taskName(event.task()) + " failed: " + event.reason();
-      AbortCause cause = AbortCause.of(AbortReason.TASK_LOST, reason, event.task());
-      ClusterState next = state.with(kept);
-      if (HoldRules.isDamage(attempt, event)) {
-        return Verdict.accepted(HoldRules.damaged(next, kept, cause));
-      }
-      boolean fatal = event.fatal() && state.members().format() >= RuleLevel.FATAL_FAILURES;
-      if (fatal || (event.incurable() && !back && isNew(state, job))) {
-        return Verdict.accepted(AttemptFailures.failForGood(next, kept, cause));
-      }
-      return Verdict.accepted(
-          RegionRules.fail(
-              next, kept, task -> back || task == event.task(), cause, event.salvage()));
+      return Verdict.accepted(failed(state, job, attempt, event));
     }
     boolean atEnd = event.phase() == TaskPhase.END_OF_INPUT;
     if (atEnd && !graph.isSource(event.task())) {
@@ -94,6 +68,37 @@ public final class TaskRules {
     ClusterState advanced = state.with(advance(state.elapsedMillis(), job, next));
     return Verdict.accepted(
         job.savepoints().stop() == null ? advanced : SinkRules.finishIfDone(advanced, job.id()));
+  }
+
+  private static ClusterState failed(
+      ClusterState state, JobState job, AttemptState attempt, JobEvent.TaskStatusUpdate event) {
+    String failure = job.spec().graph().taskName(event.task()) + " failed: " + event.reason();
+    // Damage to the checkpoint holds a rescaled job, because no parallelism could restore it.
+    if (job.versions().starting() != null || !HoldRules.isDamage(attempt, event)) {
+      boolean unfit = failsOnState(job, attempt.tasks().get(event.task()), event);
+      ClusterState unchanged = ChangeRules.takeBack(state, job, failure, unfit);
+      if (unchanged != null) {
+        return unchanged;
+      }
+    }
+    if (!attempt.status().isLive()) {
+      return RegionRules.failMore(state, job, task -> task == event.task());
+    }
+    boolean excused = event.storeOutage() || runsOnExcludedAgent(state, attempt);
+    JobState kept = JobRules.excusedIf(excused, state, RescaleRules.takenBack(job));
+    boolean back = job.scale().unproven();
+    String reason = back ? RescaleRules.TAKEN_BACK + failure : failure;
+    AbortCause cause = AbortCause.of(AbortReason.TASK_LOST, reason, event.task());
+    ClusterState next = state.with(kept);
+    if (HoldRules.isDamage(attempt, event)) {
+      return HoldRules.damaged(next, kept, cause);
+    }
+    boolean fatal = event.fatal() && state.members().format() >= RuleLevel.FATAL_FAILURES;
+    if (fatal || (event.incurable() && !back && isNew(state, job))) {
+      return AttemptFailures.failForGood(next, kept, cause);
+    }
+    return RegionRules.fail(
+        next, kept, task -> back || task == event.task(), cause, event.salvage());
   }
 
   /**

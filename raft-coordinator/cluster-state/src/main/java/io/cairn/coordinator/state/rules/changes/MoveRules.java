@@ -2,7 +2,6 @@ package io.cairn.coordinator.state.rules.changes;
 
 import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.AbortReason;
-import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.AttemptState;
@@ -10,7 +9,6 @@ import io.cairn.coordinator.state.model.AttemptStatus;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobChange;
 import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.PendingDrain;
 import io.cairn.coordinator.state.rules.Verdict;
 import io.cairn.coordinator.state.rules.jobs.AttemptEnd;
@@ -19,6 +17,7 @@ import io.cairn.coordinator.state.rules.slots.SlotShortage;
 import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.value.AgentId;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,13 +97,8 @@ public final class MoveRules {
   }
 
   /** Ends the attempt at the cut of a move or a drain. The next one is due at once. */
-  static ClusterState cutCompleted(ClusterState state, JobState job, CheckpointState cut) {
-    AttemptState attempt = job.attempt();
-    if (attempt == null
-        || job.status() != JobStatus.RUNNING
-        || !attempt.number().equals(cut.attempt())) {
-      return state;
-    }
+  static ClusterState switchAtCut(ClusterState state, JobState job) {
+    AttemptState attempt = Objects.requireNonNull(job.attempt());
     AbortCause cause = AbortCause.of(AbortReason.NEWER_ATTEMPT, "the job is moved off an agent");
     ClusterState next = AttemptEnd.withReason(state, job, cause.detail(), cause);
     return next.with(next.existing(job.id()).withAttempt(attempt.withStatus(AttemptStatus.ENDED)));

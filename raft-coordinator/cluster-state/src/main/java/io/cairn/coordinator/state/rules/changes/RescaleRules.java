@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * is not running needs no such checkpoint.
  */
 public final class RescaleRules {
+  /** Begins the reason of a job whose rescale a failed task has undone. */
+  public static final String TAKEN_BACK = "not rescaled, for with the new parallelism ";
+
   private RescaleRules() {}
 
   public static Verdict rescale(ClusterState state, JobEvent.RescaleJob event) {

@@ -18,7 +18,7 @@ final class RescaleSteps {
   private RescaleSteps() {}
 
   /** Ends the attempt, and gives the job the new parallelism if the slots are still there. */
-  static ClusterState cutCompleted(ClusterState state, PendingRescale pending) {
+  static ClusterState switchAtCut(ClusterState state, PendingRescale pending) {
     JobState job = pending.job();
     if (!waitsForCut(pending)) {
       return state;

@@ -220,7 +220,7 @@ public final class RollbackRules {
             new TreeMap<>(),
             UpgradeRequest.DEFAULT_RETURN_TIMEOUT_MILLIS,
             "a submission",
-            UpgradeSteps.COMMIT_MILLIS,
+            ChangeRules.COMMIT_MILLIS,
             wish.step());
     Upgrade upgrade =
         Upgrade.requested(next, job, WithoutCheckpoints.fitted(job, request)).withWasEnded(true);

@@ -238,7 +238,7 @@ public final class UpgradeRules {
   }
 
   /** Records whether the job's state is the cause, for an upgrade that is about to be given up. */
-  public static Upgrade blamingState(ClusterState state, Upgrade upgrade, boolean unfit) {
+  static Upgrade blamingState(ClusterState state, Upgrade upgrade, boolean unfit) {
     return upgrade.withStateUnfit(unfit && state.hasLevel(RuleLevel.SAFE_CHANGES));
   }
 

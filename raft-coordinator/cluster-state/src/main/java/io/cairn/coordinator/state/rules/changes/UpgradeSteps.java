@@ -16,6 +16,7 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.CutReturn;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.model.PendingUpgrade;
 import io.cairn.coordinator.state.model.Probation;
 import io.cairn.coordinator.state.model.Upgrade;
 import io.cairn.coordinator.state.model.UpgradeRequest;
@@ -35,12 +36,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UpgradeSteps {
   /**
-   * How long the old version's sinks get to commit the cut. A sink that is slower, perhaps because
-   * its store is down, leaves the commit to the same sink of the new version.
-   */
-  static final long COMMIT_MILLIS = 5_000;
-
-  /**
    * The number of the new version's attempts that may be lost with an agent. A single loss is
    * hardly the fault of the new code, but code can also crash its agents.
    */
@@ -55,7 +50,7 @@ public final class UpgradeSteps {
   private UpgradeSteps() {}
 
   /** Takes the steps that an accepted event has made possible. */
-  public static ClusterState after(ClusterState state, Event event) {
+  static ClusterState after(ClusterState state, Event event) {
     // JobHeld steps the upgrades of all jobs, because logs of level 13 were applied that way.
     if (event instanceof OfJob of && !(event instanceof JobEvent.JobHeld)) {
       return step(state, state.job(of.job()));
@@ -121,17 +116,19 @@ public final class UpgradeSteps {
           obstacle == null ? "" : "; the newest checkpoint cannot replace it: " + obstacle;
       return giveUp(state, job, upgrade, aborted("its cut", cut) + also, hangs);
     }
-    if (cut.status().isUnfinished()) {
-      return state;
-    }
-    Upgrade complete = upgrade.withCut(cut.id()).withSinceElapsedMillis(cut.endedElapsedMillis());
-    if (UpgradeCut.uncommittedSink(job, any -> true) == null) {
-      return switchIfItFits(state, job, complete);
-    }
-    return upgrade.cut().isNone() ? UpgradeRules.with(state, job, complete) : state;
+    return cut.status().isUnfinished() || !upgrade.cut().isNone()
+        ? state
+        : UpgradeRules.with(state, job, withCut(upgrade, cut));
   }
 
-  private static ClusterState switchIfItFits(ClusterState state, JobState job, Upgrade upgrade) {
+  private static Upgrade withCut(Upgrade upgrade, CheckpointState cut) {
+    return upgrade.withCut(cut.id()).withSinceElapsedMillis(cut.endedElapsedMillis());
+  }
+
+  /** Gives the job the new version if the slots are still there. The cut is committed. */
+  static ClusterState switchAtCut(ClusterState state, PendingUpgrade pending) {
+    JobState job = pending.job();
+    Upgrade upgrade = withCut(pending.upgrade(), job.existing(job.newestCompleted()));
     String lack = Slots.lack(state, job, upgrade.request().spec().graph());
     return lack == null
         ? UpgradeRules.switchOver(state, job, upgrade)
@@ -210,10 +207,12 @@ public final class UpgradeSteps {
         upgrade.sinceElapsedMillis() + request.timeoutMillis() - upgrade.runningElapsedMillis();
     return Math.max(
         upgrade.firstCheckpointElapsedMillis(),
-        delivers ? upgrade.runningElapsedMillis() + Math.min(COMMIT_MILLIS, left / 2) : 0);
+        delivers
+            ? upgrade.runningElapsedMillis() + Math.min(ChangeRules.COMMIT_MILLIS, left / 2)
+            : 0);
   }
 
-  /** Watches the new version. {@code TaskRules} rolls back at once if one of its tasks fails. */
+  /** Watches the new version. {@link ChangeRules} rolls back at once if one of its tasks fails. */
   private static ClusterState starting(ClusterState state, JobState job, Upgrade upgrade) {
     CheckpointState last = job.checkpoint(job.lastCheckpoint());
     AbortReason abort = last == null ? null : last.abort();
@@ -291,7 +290,7 @@ public final class UpgradeSteps {
    * state. The result is {@link Long#MAX_VALUE} if no upgrade is in progress, or if the step has a
    * limit of its own, as the copying of state and the checkpoint of the cut have.
    */
-  public static long deadlineElapsedMillis(ClusterState state, JobState job) {
+  static long deadlineElapsedMillis(ClusterState state, JobState job) {
     Upgrade upgrade = job.versions().inProgress();
     if (upgrade == null) {
       return Long.MAX_VALUE;
@@ -301,7 +300,7 @@ public final class UpgradeSteps {
     if (upgrade.status() == UpgradeStatus.PREPARING) {
       long requested = upgrade.requestedElapsedMillis();
       if (upgrade.toCut() != null) {
-        return requested + Math.min(limit, COMMIT_MILLIS);
+        return requested + Math.min(limit, ChangeRules.COMMIT_MILLIS);
       }
       if (UpgradeCut.awaitsSink(state, job, upgrade, requested + limit)) {
         return requested + limit;
@@ -312,7 +311,7 @@ public final class UpgradeSteps {
         return Long.MAX_VALUE;
       }
       if (UpgradeCut.obstacle(state, job, upgrade) == null) {
-        limit = Math.min(limit, COMMIT_MILLIS);
+        limit = Math.min(limit, ChangeRules.commitMillis(state, job));
       } else if (state.hasLevel(RuleLevel.SAFE_CHANGES)) {
         limit = Math.min(limit, UpgradeCut.DELIVERY_MILLIS);
       }
@@ -331,7 +330,7 @@ public final class UpgradeSteps {
             || Slots.lack(state, job, upgrade.request().spec().graph()) != null;
   }
 
-  public static Verdict overdue(ClusterState state, VersionEvent.UpgradeOverdue event) {
+  static Verdict overdue(ClusterState state, VersionEvent.ChangeOverdue event) {
     JobState job = state.existing(event.job());
     Upgrade upgrade = job.versions().inProgress();
     if (upgrade == null || state.elapsedMillis() < deadlineElapsedMillis(state, job)) {

@@ -112,6 +112,11 @@ public final class CheckpointRules {
         && upgrade.isOnProbation(state.elapsedMillis())) {
       return "the new version is on probation";
     }
+    if (state.hasLevel(RuleLevel.COMMITTED_CUTS)
+        && !kind.endsJob()
+        && JobChange.committing(state, job) != null) {
+      return "the attempt ends as soon as its sinks have committed the cut";
+    }
     for (JobChange change : JobChange.pending(state, job)) {
       String forbidden = change.forbids(kind);
       // A new version takes its first checkpoint even if periodic ones are off.

@@ -62,9 +62,8 @@ public final class CompletionRules {
         .withBudget(new RestartBudget(0, job.budget().notBeforeElapsedMillis()));
   }
 
-  /** The checkpoint may be the end of the job, the cut of a change, or the one to be salvaged. */
+  /** The checkpoint may be the end of the job, or the one to be salvaged. */
   private static ClusterState progressed(ClusterState state, JobId id, CheckpointState completed) {
-    ClusterState next = SinkRules.finalCompleted(state, id, completed);
-    return ChangeRules.settleSalvage(ChangeRules.completed(next, id, completed), id);
+    return ChangeRules.settleSalvage(SinkRules.finalCompleted(state, id, completed), id);
   }
 }
