@@ -26,4 +26,12 @@ public interface BareCheck {
   default boolean mayLoseWork() {
     return true;
   }
+
+  /**
+   * Returns whether the job returns to a cut from which a later version has gone on. That version
+   * may have appended to the files that were open in the cut.
+   */
+  default boolean isCutContinued() {
+    return false;
+  }
 }

@@ -10,6 +10,7 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.CutReturn;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.RestoreOrigin;
+import io.cairn.coordinator.state.rules.changes.RollbackRules;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.JobId;
 import java.util.ArrayList;
@@ -30,7 +31,8 @@ public record JobCheck(
     @Field(5) List<Snapshot> snapshots,
     @Field(6) List<String> droppedStates,
     @Field(7) List<Snapshot> otherSnapshots,
-    @Field(8) @Nullable CodeChange change) {
+    @Field(8) @Nullable CodeChange change,
+    @Field(9) boolean cutContinued) {
 
   /**
    * The room for {@link #otherSnapshots}, a quarter of a message. It is enough for 5,000 tasks. A
@@ -73,6 +75,7 @@ public record JobCheck(
     CheckpointState cut = job == null ? null : job.checkpoint(job.newestCompleted());
     RestoreOrigin origin = job == null || cut != null ? null : job.savepoints().origin();
     CutReturn back = job == null ? null : job.versions().returning();
+    boolean continued = job != null && RollbackRules.returnsToContinuedCut(state, job);
     origin = back == null ? origin : back.origin();
     without.addAll(job == null ? List.of() : job.versions().droppedOnProbation());
     if (origin != null) {
@@ -105,7 +108,8 @@ public record JobCheck(
         asManyAsFit(others),
         job == null || cut == null
             ? null
-            : CodeChange.toCheck(state.existing(id), job, cut, without, rollback));
+            : CodeChange.toCheck(state.existing(id), job, cut, without, rollback),
+        continued);
   }
 
   private static List<Snapshot> otherTasks(JobGraph then, CheckpointState cut, OperatorNode now) {

@@ -72,6 +72,7 @@ final class TaskRestores {
     deploy.setKeepLaterTransactions(RollbackRules.needsLaterTransactions(job));
     deploy.setRescaleOnTrial(ChangeRules.isRescaleOnTrial(state, job));
     CutReturn back = job.versions().starting() == null ? null : job.versions().returning();
+    deploy.setCutContinued(back != null && RollbackRules.returnsToContinuedCut(state, job));
     RestoreOrigin origin = back == null ? job.savepoints().origin() : back.origin();
     if (from.isNone() && origin != null) {
       return addOrigin(deploy, state, job, origin, tasks);

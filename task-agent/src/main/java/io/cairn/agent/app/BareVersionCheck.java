@@ -48,6 +48,11 @@ final class BareVersionCheck implements BareCheck, StoredJob {
   }
 
   @Override
+  public boolean isCutContinued() {
+    return first.spec().inherited().continued();
+  }
+
+  @Override
   public boolean mayLoseWork() {
     return first.spec().inherited().mayLoseUnclaimed(first.node().id());
   }

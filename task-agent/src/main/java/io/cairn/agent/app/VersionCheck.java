@@ -213,7 +213,8 @@ final class VersionCheck {
         Collections.nCopies(definition.plan().tasks(), nowhere),
         0,
         new InheritedStates(true, Set.copyOf(check.getDroppedStatesList()))
-            .inRollback(check.getChange().getRollback()),
+            .inRollback(check.getChange().getRollback())
+            .ofContinuedCut(check.getCutContinued()),
         check.getFormatLevel(),
         Map.of(),
         "");

@@ -227,7 +227,8 @@ class SchemaDecodingTest {
   private static JobState withVersions(JobState job) {
     var names = new TreeSet<>(Set.of("read"));
     var previous =
-        new PreviousVersion(2, job.spec(), job.id(), new CheckpointId(1), names, 5, 6, 1, true);
+        new PreviousVersion(
+            2, job.spec(), job.id(), new CheckpointId(1), names, 5, 6, 1, true, true);
     Upgrade upgrade =
         job.versions()
             .upgrade()

@@ -145,6 +145,25 @@ class SafeChangesTest extends VersionsFixture {
   }
 
   @Test
+  void agentsLearnWhetherALaterVersionHasGoneOnFromTheCut() {
+    scenario.then(new MemberEvent.FormatRaised(RuleLevel.CONTINUED_CUTS));
+    assertTrue(returnsToContinuedCut(1), "version 2 has started from the cut of version 1");
+    assertFalse(returnsToContinuedCut(2), "version 2 was left for another cut");
+    assertTrue(returnsToContinuedCut(2), "the last return has started from the cut of version 2");
+  }
+
+  /** Returns to a cut, and lets the probation succeed. */
+  private boolean returnsToContinuedCut(long version) {
+    commit();
+    assertTrue(back(1, version).isAccepted());
+    boolean continued = RollbackRules.returnsToContinuedCut(scenario.state(), scenario.job());
+    run();
+    checkpoints(1);
+    assertEquals(UpgradeStatus.DONE, last().status());
+    return continued;
+  }
+
+  @Test
   void aHeldJobIsNotOfferedTheStateThatItHasAbandoned() {
     commit();
     back(1, 1);

@@ -160,6 +160,11 @@ final class BareTaskContext implements BareContext {
   }
 
   @Override
+  public boolean isCutContinued() {
+    return identity.spec().inherited().continued();
+  }
+
+  @Override
   public boolean mayLoseWork() {
     return identity.spec().inherited().mayLoseUnclaimed(identity.plan().nodes().get(0).id());
   }

@@ -6,6 +6,7 @@ import io.cairn.api.bare.StoredJob;
 import io.cairn.flink.adapter.control.ControlClient;
 import io.cairn.flink.adapter.control.ControlState;
 import io.cairn.flink.adapter.control.StateClaims;
+import io.cairn.flink.adapter.operatorstate.ContinuedFiles;
 import io.cairn.flink.adapter.operatorstate.MovedOperatorState;
 import io.cairn.flink.adapter.operatorstate.StoredSubtask;
 import io.cairn.flink.adapter.operatorstate.SubtaskOperatorState;
@@ -183,6 +184,11 @@ final class SubtaskRestore {
       importSavepoint();
     }
     TaskStateSnapshot restored = beginsAgain ? null : moved.restore(state, ids, share);
+    if (restored != null) {
+      for (var operator : restored.getSubtaskStateMappings()) {
+        ContinuedFiles.refuse(() -> context.isCutContinued(), operator.getValue(), loader);
+      }
+    }
     SubtaskImport savepoint = imported;
     imported = null;
     return savepoint == null ? restored : savepoint.complete(restoredId.orElseThrow());

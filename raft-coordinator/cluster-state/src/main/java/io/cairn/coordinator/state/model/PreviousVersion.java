@@ -6,6 +6,7 @@ import io.cairn.coordinator.state.graph.OperatorNode;
 import io.cairn.coordinator.state.value.Editable;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.state.value.RuleLevel;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
@@ -25,6 +26,7 @@ import java.util.TreeSet;
  * @param returnedTo the number of the version to which a rollback went from here, or 0 if the next
  *     version was a new one
  * @param irreversible whether a change since then keeps this version from using today's state
+ * @param resumed whether a rollback has started a version from the cut; see {@link #isContinued}
  */
 @Editable
 public record PreviousVersion(
@@ -36,11 +38,20 @@ public record PreviousVersion(
     @Field(6) long replacedWallMillis,
     @Field(7) long replacedElapsedMillis,
     @Field(8) long returnedTo,
-    @Field(9) boolean irreversible)
+    @Field(9) boolean irreversible,
+    @Field(value = 10, level = RuleLevel.CONTINUED_CUTS) boolean resumed)
     implements PreviousVersionEdit.With {
   /** Copies the set. */
   public PreviousVersion {
     lacking = Collections.unmodifiableSortedSet(new TreeSet<>(lacking));
+  }
+
+  /**
+   * Returns whether a later version has gone on from the cut, and so may have appended to the files
+   * that were open in it. That is so unless the job has left this version for another cut.
+   */
+  public boolean isContinued() {
+    return returnedTo == 0 || resumed;
   }
 
   /**
@@ -59,5 +70,8 @@ public record PreviousVersion(
     lacking.forEach(hash::add);
     hash.add(lacking.size()).add(replacedWallMillis).add(replacedElapsedMillis);
     hash.add(returnedTo).add(irreversible);
+    if (resumed) {
+      hash.add("resumed");
+    }
   }
 }

@@ -75,7 +75,8 @@ public record VersionHistory(@Field(1) List<PreviousVersion> previous) {
             state.wallMillis(),
             state.elapsedMillis(),
             step.returnsTo() < present() ? step.returnsTo() : 0,
-            false));
+            false,
+            step.returnsTo() > 0 && state.hasLevel(RuleLevel.CONTINUED_CUTS)));
     // What a rollback drops was added after its target, so the older versions do not miss it.
     all.replaceAll(
         each ->
@@ -109,7 +110,13 @@ public record VersionHistory(@Field(1) List<PreviousVersion> previous) {
     without.addAll(lacking);
     // A version that repeats an older one cannot use the later states either.
     PreviousVersion same = version(returnedTo());
-    all.add(left.withLacking(without).withIrreversible(same != null && same.irreversible()));
+    if (state.hasLevel(RuleLevel.CONTINUED_CUTS)) {
+      all.replaceAll(each -> each.number() == target ? each.withResumed(true) : each);
+    }
+    all.add(
+        left.withLacking(without)
+            .withIrreversible(same != null && same.irreversible())
+            .withResumed(false));
     return new VersionHistory(all);
   }
 

@@ -77,6 +77,16 @@ public final class RollbackRules {
         && left.status() == CheckpointStatus.COMPLETED;
   }
 
+  /** Returns whether the job is returning to a cut from which a later version has gone on. */
+  public static boolean returnsToContinuedCut(ClusterState state, JobState job) {
+    Upgrade upgrade = job.versions().inProgress();
+    PreviousVersion target =
+        upgrade == null || upgrade.toCut() == null
+            ? null
+            : job.versions().history().version(upgrade.request().step().returnsTo());
+    return state.hasLevel(RuleLevel.CONTINUED_CUTS) && target != null && target.isContinued();
+  }
+
   public static Verdict returnToCut(ClusterState state, VersionEvent.ReturnToCut event) {
     JobState job = state.existing(event.job());
     PreviousVersion version = job.versions().history().version(event.version());

@@ -1,0 +1,108 @@
+package io.cairn.flink.adapter.operatorstate;
+
+import io.cairn.api.JobDefinitionException;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.apache.flink.api.common.ExecutionConfig;
+import org.apache.flink.api.common.state.ListStateDescriptor;
+import org.apache.flink.api.common.typeutils.base.array.BytePrimitiveArraySerializer;
+import org.apache.flink.core.fs.CloseableRegistry;
+import org.apache.flink.core.memory.DataInputDeserializer;
+import org.apache.flink.runtime.checkpoint.OperatorSubtaskState;
+import org.apache.flink.runtime.state.DefaultOperatorStateBackendBuilder;
+import org.apache.flink.runtime.state.OperatorStateBackend;
+
+/**
+ * Refuses the return to a cut in which a file sink has an open file, if a later version has gone on
+ * from that cut. The sink would truncate the file to its length at the cut. The newer checkpoints
+ * refer to the rest of the file, so the job could no longer go on from them without a loss.
+ *
+ * <p>A cut that is really taken has no open files. But the newest checkpoint of a job that was
+ * cancelled, hung or kept failing serves as its cut too, and so does the savepoint of a stop.
+ */
+public final class ContinuedFiles {
+
+  /** The states in which {@code FileSink} and the older file sinks keep their buckets. */
+  private static final List<String> STATES = List.of("writer_raw_states", "bucket-states");
+
+  /** Begins the state of a bucket. Flink cannot change it without breaking its savepoints. */
+  private static final int BUCKET_MAGIC = 0x1e764b79;
+
+  /** The version and the length that precede what a versioned serializer has written. */
+  private static final int HEADER_BYTES = 2 * Integer.BYTES;
+
+  private ContinuedFiles() {}
+
+  /**
+   * Checks the state of one operator, before the operator is opened.
+   *
+   * @param continued asks the agent whether the state is that of such a cut
+   * @throws JobDefinitionException if the restore would truncate a file
+   */
+  public static void refuse(
+      BooleanSupplier continued, OperatorSubtaskState state, ClassLoader loader)
+      throws IOException {
+    if (answerOf(continued) && hasOpenFile(state, loader)) {
+      throw new JobDefinitionException(
+          "a file sink has an open file in the cut, and a later version has continued that file;"
+              + " the return would truncate it, so roll back on today's state with --keep-state");
+    }
+  }
+
+  private static boolean answerOf(BooleanSupplier question) {
+    try {
+      return question.getAsBoolean();
+    } catch (NoSuchMethodError e) { // The agent is of release 0.6.0 or older.
+      return false;
+    }
+  }
+
+  private static boolean hasOpenFile(OperatorSubtaskState state, ClassLoader loader)
+      throws IOException {
+    var handles = state.getManagedOperatorState();
+    List<String> names =
+        STATES.stream()
+            .filter(
+                name ->
+                    handles.stream()
+                        .anyMatch(one -> one.getStateNameToPartitionOffsets().containsKey(name)))
+            .toList();
+    if (names.isEmpty()) {
+      return false;
+    }
+    try (CloseableRegistry streams = new CloseableRegistry();
+        OperatorStateBackend backend =
+            new DefaultOperatorStateBackendBuilder(
+                    loader, new ExecutionConfig(), false, handles, streams)
+                .build()) {
+      for (String name : names) {
+        var list = new ListStateDescriptor<>(name, BytePrimitiveArraySerializer.INSTANCE);
+        for (byte[] element : backend.getListState(list).get()) {
+          if (isBucketWithOpenFile(element)) {
+            return true;
+          }
+        }
+      }
+      return false;
+    } catch (Exception e) {
+      throw new IOException("the state of a sink cannot be searched for open files", e);
+    }
+  }
+
+  /** A bucket begins with its id, its path, a time, and whether it has an open file. */
+  static boolean isBucketWithOpenFile(byte[] element) throws IOException {
+    if (element.length < HEADER_BYTES + Integer.BYTES) {
+      return false;
+    }
+    var in = new DataInputDeserializer(element, HEADER_BYTES, element.length - HEADER_BYTES);
+    if (in.readInt() != BUCKET_MAGIC) {
+      return false; // Every other sink keeps the state of its writer under the same name.
+    }
+    in.skipBytesToRead(Integer.BYTES); // the version of the id
+    in.skipBytesToRead(in.readInt());
+    in.skipBytesToRead(in.readUnsignedShort());
+    in.skipBytesToRead(Long.BYTES);
+    return in.readBoolean();
+  }
+}
