@@ -2263,7 +2263,7 @@ components:
                   type: object
                   required: [kind, text]
                   properties:
-                    kind: {type: string, enum: [NOTE, NOT_CHECKED, DROPS_DATA, IRREVERSIBLE, WRITES_AT_ONCE, UNDECLARED, UNFINISHED, NEEDS_CUT, REFUSES_REPEATS], description: "The text of UNDECLARED is the name of a stored state that the code lacks"}
+                    kind: {type: string, enum: [NOTE, NOT_CHECKED, DROPS_DATA, IRREVERSIBLE, WRITES_AT_ONCE, UNDECLARED, UNFINISHED, NEEDS_CUT, REFUSES_REPEATS, HOLDS_STATE], description: "The text of UNDECLARED is the name of a stored state that the code lacks"}
                     text: {type: string}
         warnings: {$ref: "#/components/schemas/Warnings"}
     Versions:

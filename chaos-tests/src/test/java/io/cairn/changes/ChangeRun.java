@@ -86,27 +86,28 @@ public final class ChangeRun {
   private void submit() throws Exception {
     records.add(present);
     set(conditions);
-    Testbed.Code code = bed.code();
-    Map<String, String> arguments = new TreeMap<>(code.arguments());
-    arguments.put(CountedJob.VERSION, present.toString());
     Path file = bed.directory().resolve(name + ".yaml");
-    new ObjectMapper()
-        .writeValue(
-            file.toFile(),
-            Map.of(
-                "name",
-                name,
-                "jar",
-                code.jar().toString(),
-                "class",
-                code.entryClass(),
-                "arguments",
-                arguments,
-                "settings",
-                Map.of("intervalMillis", 1_000, "alignmentTimeoutMillis", 0)));
+    new ObjectMapper().writeValue(file.toFile(), jobFile(name, bed.code(), present));
     transcript.append("the first version is ").append(present).append('\n');
     must(List.of("job", "apply", "-f", file.toString()));
     await("the job takes no checkpoint", () -> job().lastCompleted() > 0);
+  }
+
+  /** Returns the content of a job file. Each checkpoint under backpressure is unaligned. */
+  static Map<String, Object> jobFile(String name, Testbed.Code code, Version version) {
+    Map<String, String> arguments = new TreeMap<>(code.arguments());
+    arguments.put(CountedJob.VERSION, version.toString());
+    return Map.of(
+        "name",
+        name,
+        "jar",
+        code.jar().toString(),
+        "class",
+        code.entryClass(),
+        "arguments",
+        arguments,
+        "settings",
+        Map.of("intervalMillis", 1_000, "alignmentTimeoutMillis", 0));
   }
 
   private void changeAndTakeBack() throws Exception {
@@ -242,7 +243,8 @@ public final class ChangeRun {
     return words.contains("upgrade")
         ? isPlain(present, target)
         : isPlain(target, present)
-            && present.lostIn(target).stream().noneMatch(node -> node.kind().holdsRecords());
+            && present.lostIn(target).stream()
+                .noneMatch(node -> node.kind().holdsRecords() || node.kind() == Version.Kind.COUNT);
   }
 
   private void cause(Trouble trouble, Version target) throws Exception {
@@ -316,7 +318,8 @@ public final class ChangeRun {
       case NONE, NEXT_FAILS -> dropped.kind().holdsRecords();
       case SINK_DOWN -> dropped.kind().holdsRecords() || present.sinks().contains(dropped);
       case CANCELLED, SINK_DOWN_AND_CANCELLED ->
-          result.text().contains(dropped.id() + ": unfinished work is lost");
+          dropped.kind() == Version.Kind.BUFFER // Cairn cannot tell its records from other state.
+              || result.text().contains(dropped.id() + ": unfinished work is lost");
       case FAILING, HANGING -> true;
     };
   }
@@ -328,7 +331,8 @@ public final class ChangeRun {
   /** Requires that new input passes through the expected version. */
   private void requireRunning() throws Exception {
     require(deployed().equals(present), "the job has another version than " + present);
-    String line = conditions.input() + " " + present.number();
+    int next = conditions.input() + (Stages.isKeptToTheEnd(conditions.input()) ? 1 : 0);
+    String line = next + " " + present.number();
     set(conditions.withMoreInput(8));
     await("new input does not arrive", () -> bed.committed(Version.OUT).contains(line));
   }

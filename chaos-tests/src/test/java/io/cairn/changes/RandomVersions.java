@@ -85,9 +85,13 @@ final class RandomVersions {
   }
 
   private Node node(String id, Kind kind) {
-    return SINKS.contains(kind)
-        ? new Node(id, kind, 1, 0)
-        : new Node(id, kind, 1 + random.nextInt(2), any(KEYS));
+    if (SINKS.contains(kind)) {
+      return new Node(id, kind, 1, 0);
+    }
+    int parallelism = 1 + random.nextInt(2);
+    int keys = any(KEYS);
+    // Half of the operators that delay records do so without a timer.
+    return new Node(id, kind == Kind.DELAY && keys >= 10 ? Kind.BUFFER : kind, parallelism, keys);
   }
 
   private <T> T any(List<T> all) {

@@ -27,6 +27,11 @@ final class Stages {
 
   private Stages() {}
 
+  /** Returns whether a buffer keeps this record until the input ends. */
+  static boolean isKeptToTheEnd(long id) {
+    return id % 10 == 9;
+  }
+
   static <T extends CountedJob.Numbered> Stream<T> add(
       Stream<T> records, Node node, Serializer<T> type, AsyncCalls.Call<T, T> call) {
     String id = node.id();
@@ -42,6 +47,8 @@ final class Stages {
               : keyed.processAsync(id, tasks, calls, type);
       case COUNT -> keyed.process(id, tasks, Count<T>::new, type);
       case DELAY -> keyed.process(id, tasks, () -> new Delay<>(type), type);
+      case BUFFER -> keyed.process(id, tasks, () -> new Buffer<>(type), type);
+      case FOLLOW -> records.process(id, tasks, Pass<T>::new, type);
       case WINDOW -> windows(keyed, node, type);
       case JOIN -> keyed.asOf(keyed).mapAll(id, tasks, (record, other) -> record, type);
       default -> throw new IllegalArgumentException(node + " is a sink");
@@ -86,6 +93,42 @@ final class Stages {
     public void process(Long key, T record, Output<T> out) throws Exception {
       count.put(count.getOr(0L) + 1);
       out.emit(record);
+    }
+  }
+
+  private static final class Buffer<T extends CountedJob.Numbered>
+      implements KeyedOperator<Long, T, T> {
+    private final Serializer<T> type;
+    private ListState<T> kept;
+
+    Buffer(Serializer<T> type) {
+      this.type = type;
+    }
+
+    @Override
+    public void open(KeyedContext context) {
+      kept = context.list("kept", type);
+    }
+
+    @Override
+    public void process(Long key, T record, Output<T> out) throws Exception {
+      if (isKeptToTheEnd(record.id())) {
+        kept.add(record);
+      } else {
+        out.emit(record);
+      }
+    }
+
+    @Override
+    public void endOfInput(Keys<Long> keys, Output<T> out) throws Exception {
+      keys.forEach(
+          "kept",
+          key -> {
+            for (T record : kept.get()) {
+              out.emit(record);
+            }
+            kept.clear();
+          });
     }
   }
 

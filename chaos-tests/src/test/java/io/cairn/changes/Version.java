@@ -24,15 +24,23 @@ public record Version(int number, boolean wide, List<Node> stages, List<Node> si
     CALL,
     COUNT,
     DELAY,
+    /** Keeps some records in a state until the input ends, and has no timer. */
+    BUFFER,
+    /** Has no key, and leaves it to Cairn how its input is partitioned. */
+    FOLLOW,
     WINDOW,
     JOIN,
     FILES,
     TABLE,
-    TOPIC;
+    TOPIC,
+    /** Overwrites the row of a key at once, and has no fencing. */
+    UPSERT,
+    /** Notes when a restore has had to commit for it, on which some sinks fail on purpose. */
+    STRICT;
 
     /** Returns whether records wait in such an operator even after the cut of an upgrade. */
     boolean holdsRecords() {
-      return this == DELAY || this == WINDOW || this == JOIN;
+      return this == DELAY || this == BUFFER || this == WINDOW || this == JOIN;
     }
   }
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Versions that turn out to be bad after their probation are taken back with one command. */
 abstract class JobRollbackScenario extends SharedClusterScenario {
   private static final String NAME = "flawed";
+  private static final String ROLLBACK = "job rollback flawed --drop-state count/last";
 
   @TempDir Path directory;
   private Path jar;
@@ -70,9 +71,10 @@ abstract class JobRollbackScenario extends SharedClusterScenario {
     job().await("a checkpoint times out", now -> now.counts().aborted() > aborted);
     long attempt = job().attempt();
 
-    assertSays(cairnLine(0, "job rollback flawed --dry-run"), "would roll back to version 1");
+    assertSays(cairnLine(1, "job rollback flawed --yes"), "not empty", "--drop-state count/");
+    assertSays(cairnLine(0, ROLLBACK + " --dry-run"), "would roll back to version 1");
     assertEquals(attempt, job().attempt());
-    cairnLine(0, "job rollback flawed --no-wait");
+    cairnLine(0, ROLLBACK + " --no-wait");
     job().await("the old version starts", now -> now.attempt() > attempt);
     job().client().changeSettings(Map.of("timeoutMillis", 600_000L));
 
@@ -91,7 +93,7 @@ abstract class JobRollbackScenario extends SharedClusterScenario {
     assertSays(cluster.admin().health().alarms().toString(), "cairn job rollback flawed");
 
     assertSays(
-        cairnLine(0, "job rollback flawed"),
+        cairnLine(0, ROLLBACK),
         "roll back to version 3 on today's state",
         "drops the state of count/last",
         "drops the state of pass");

@@ -35,7 +35,9 @@ public record CheckFinding(Kind kind, String text, String consent) {
      */
     NEEDS_CUT,
     /** A sink may fail on output that it gets again. Only a return to a cut shows this. */
-    REFUSES_REPEATS
+    REFUSES_REPEATS,
+    /** The check has failed, because a rollback would drop state that is not empty. */
+    HOLDS_STATE
   }
 
   /** Checks that nothing is null. */

@@ -70,7 +70,8 @@ public record CodeChange(
     JobGraph then = writer.graphOf(cut);
     // The first tasks come first, so that the limit leaves no operator out.
     List<FormerTask> tasks =
-        tasksOf(writer, cut, isCommittedByOthers(job, writer, cut)).stream()
+        tasksOf(writer, cut, isCommittedByOthers(job, writer, cut), rollback ? losing : Set.of())
+            .stream()
             .filter(
                 task ->
                     !takesCut
@@ -100,7 +101,7 @@ public record CodeChange(
     boolean committed =
         (job.versions().starting() != null && job.id().equals(writer.id()))
             || isCommittedByOthers(job, writer, cut);
-    List<FormerTask> tasks = searches ? tasksOf(writer, cut, committed) : List.of();
+    List<FormerTask> tasks = searches ? tasksOf(writer, cut, committed, losing) : List.of();
     return new CodeChange(
         true,
         List.copyOf(dropped),
@@ -145,15 +146,16 @@ public record CodeChange(
     return row != null && row.stats().overtakenBytes() > 0;
   }
 
-  /** Sources hold no unfinished work, and a job that assigns its state itself checks it itself. */
+  /** A source counts only if a rollback drops its state. A Flink job checks its state itself. */
   private static List<FormerTask> tasksOf(
-      JobState writer, CheckpointState cut, boolean allCommitted) {
+      JobState writer, CheckpointState cut, boolean allCommitted, Set<String> losing) {
     JobGraph then = writer.graphOf(cut);
     Map<String, CheckpointId> commits = UpgradeCut.committed(writer);
     List<FormerTask> tasks = new ArrayList<>();
     for (TaskProgress row : cut.tasks().values()) {
       OperatorNode operator = then.operatorOf(row.task());
-      if (row.handle() != null && !then.isSource(row.task()) && !then.assignsState()) {
+      boolean counts = !then.isSource(row.task()) || losing.contains(operator.id());
+      if (row.handle() != null && counts && !then.assignsState()) {
         boolean committed =
             allCommitted
                 || commits.getOrDefault(operator.id(), CheckpointId.NONE).compareTo(cut.id()) >= 0;

@@ -25,6 +25,7 @@ import io.cairn.storage.state.StateOutline;
 import io.cairn.storage.state.TaskStateFile;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -179,6 +180,10 @@ final class LossCheck {
     if (kinds.contains(Kind.WINDOWS) || kinds.contains(Kind.JOINS)) {
       kinds.remove(Kind.TIMERS); // Users do not know that these operators have timers.
     }
+    if (!change.getRollback()
+        || !Collections.disjoint(kinds, Set.of(Kind.WINDOWS, Kind.JOINS, Kind.TIMERS))) {
+      kinds.remove(Kind.STATE); // The user has named that state, or is asked about it anyway.
+    }
     return kinds.stream().map(this::lossOf).collect(Collectors.toCollection(ArrayList::new));
   }
 
@@ -192,7 +197,7 @@ final class LossCheck {
           new Loss(
               new LostWork(kind.words(), "let the present version deliver them first"),
               change.getRuns());
-      case WINDOWS, JOINS, TIMERS ->
+      case WINDOWS, JOINS, TIMERS, STATE ->
           new Loss(
               new LostWork(kind.words(), change.getRollback() ? "use --to-cut" : "keep that state"),
               false);
@@ -215,7 +220,10 @@ final class LossCheck {
       } else if (agreed) {
         finding = loss.work().accepted();
       } else {
-        finding = loss.work().refused();
+        finding =
+            loss.work().what().equals(Kind.STATE.words())
+                ? new CheckFinding(CheckFinding.Kind.HOLDS_STATE, loss.work().what(), "")
+                : loss.work().refused();
         refused.add(loss.work());
       }
       result.addFindings(VersionCheck.finding(finding.kind(), finding.text()));

@@ -27,7 +27,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The unfinished work in the snapshots of one operator: records that have left their source but are
@@ -54,6 +53,8 @@ final class UnfinishedWork {
     WINDOWS("records in open windows"),
     JOINS("records that wait in the join"),
     TIMERS("timers"),
+    /** Any other state. It counts only in a rollback, which drops state without being told to. */
+    STATE("state that is not empty"),
     OUTBOX("undelivered rows"),
     TRANSACTIONS("uncommitted transactions");
 
@@ -112,6 +113,7 @@ final class UnfinishedWork {
         && PreparedTransactions.count(elements(lists, OperatorStateNames.PREPARED)) > 0) {
       items.add(new Item(Kind.TRANSACTIONS, FILE_SINK));
     }
+    addOtherLists(lists, snapshot.schemas().containsKey(InheritedStates.OUTBOX));
     // In this order, the settings of named timers are read before the limit is used up.
     for (Map.Entry<String, String> state :
         new TreeMap<>(snapshot.schemas()).descendingMap().entrySet()) {
@@ -121,9 +123,7 @@ final class UnfinishedWork {
             rows(snapshot, state.getKey(), Short.MAX_VALUE));
       } else {
         Kind kind = kindOf(state.getKey(), state.getValue(), snapshot);
-        if (kind != null
-            && !(kind == Kind.OUTBOX && task.getCommitted())
-            && hasRows(snapshot, state.getKey())) {
+        if (!(kind == Kind.OUTBOX && task.getCommitted()) && hasRows(snapshot, state.getKey())) {
           items.add(new Item(kind, state.getKey()));
         }
       }
@@ -131,8 +131,26 @@ final class UnfinishedWork {
     return bytes;
   }
 
-  /** Recognizes the states of Cairn's own operators in which records wait. */
-  private static @Nullable Kind kindOf(String state, String schema, OperatorReader.Task snapshot)
+  /** Notes the operator state that has content, except for the bookkeeping of Cairn's sinks. */
+  private void addOtherLists(Map<String, TaskStateFile.Entry> lists, boolean hasOutbox) {
+    lists.forEach(
+        (name, entry) -> {
+          if (entry.elements().stream().allMatch(element -> element.length == 0)) {
+            return;
+          }
+          if (name.equals(OperatorStateNames.USER) || name.equals(OperatorStateNames.SPLITS)) {
+            items.add(new Item(Kind.STATE, NO_STATE));
+          } else if (name.startsWith(OperatorStateNames.LIST)
+              && !hasOutbox
+              && !name.equals(OperatorStateNames.OPEN_CALLS)
+              && !name.startsWith(OperatorStateNames.LIST + OperatorPreflight.FILE_SINK_LISTS)) {
+            items.add(new Item(Kind.STATE, name.substring(OperatorStateNames.LIST.length())));
+          }
+        });
+  }
+
+  /** Says what a keyed state holds. Cairn knows that only for the states of its own operators. */
+  private static Kind kindOf(String state, String schema, OperatorReader.Task snapshot)
       throws IOException {
     if (schema.startsWith("blocks<")) {
       return Kind.OUTBOX;
@@ -142,12 +160,12 @@ final class UnfinishedWork {
     }
     if (schema.startsWith("spans<int,rows(")) {
       // A temporal join deletes its answered records late. Each of the others has a timer.
-      return !state.equals("waiting") || hasRows(snapshot, EVENT_TIMERS) ? Kind.JOINS : null;
+      return !state.equals("waiting") || hasRows(snapshot, EVENT_TIMERS) ? Kind.JOINS : Kind.STATE;
     }
     return schema.startsWith("list<")
             && snapshot.schemas().keySet().equals(Set.of("first", "second"))
         ? Kind.JOINS
-        : null;
+        : Kind.STATE;
   }
 
   /**

@@ -39,7 +39,7 @@ final class CheckLines {
       lines.add(line(operator.result(), operator.operator(), operator.detail()));
       for (OperatorCheck.Finding finding : operator.findings()) {
         // The operator's own line names the reasons for a refusal.
-        if (!List.of("UNDECLARED", "UNFINISHED").contains(finding.kind())) {
+        if (!List.of("UNDECLARED", "UNFINISHED", "HOLDS_STATE").contains(finding.kind())) {
           lines.add(line(finding.kind(), operator.operator(), finding.text()));
         }
       }

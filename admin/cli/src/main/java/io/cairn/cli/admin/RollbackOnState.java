@@ -29,9 +29,9 @@ import java.util.TreeSet;
 
 /**
  * Returns a job to a previous version on today's state, which is an upgrade to the old code. It
- * drops what only later versions have. The cluster refuses that if records wait there, unless the
- * user has given {@code --drop-state}. Whenever today's state turns out not to serve, the cut is
- * offered.
+ * drops what only later versions have. The cluster refuses that if that state is not empty, unless
+ * the user has given {@code --drop-state}. Whenever today's state turns out not to serve, the cut
+ * is offered.
  */
 final class RollbackOnState {
   /** How long unfinished work may block the rollback. A healthy sink commits much sooner. */
@@ -164,13 +164,17 @@ final class RollbackOnState {
 
   /**
    * Returns whether today's state is the reason for a failed check. A server that is down must not
-   * cost the state, so the check has to pass with the cut, and then to fail again without it.
+   * cost the state, so the check has to pass with the cut, and then to fail again without it. A
+   * state that only needs the user's consent is no such reason, because the cut would repeat
+   * output.
    */
   private boolean onlyTheCutFits(CheckInfo found, JobChange change) throws InterruptedException {
+    boolean losesWork = !found.operatorsWith("UNFINISHED").isEmpty();
     return mayOfferCut()
         && !to.failures(found).isEmpty()
+        && (losesWork || found.operatorsWith("HOLDS_STATE").isEmpty())
         && to.failures(cut.check(job.id())).isEmpty()
-        && (!found.operatorsWith("UNFINISHED").isEmpty() || !to.failures(check(change)).isEmpty());
+        && (losesWork || !to.failures(check(change)).isEmpty());
   }
 
   private boolean mayOfferCut() {

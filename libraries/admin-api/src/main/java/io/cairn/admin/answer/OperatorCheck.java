@@ -19,8 +19,8 @@ public record OperatorCheck(
    * One finding about an operator.
    *
    * @param kind NOTE, NOT_CHECKED, DROPS_DATA, IRREVERSIBLE, WRITES_AT_ONCE, UNFINISHED, NEEDS_CUT,
-   *     REFUSES_REPEATS, or UNDECLARED, whose text is the name of a stored state that the code
-   *     lacks
+   *     REFUSES_REPEATS, HOLDS_STATE, or UNDECLARED, whose text is the name of a stored state that
+   *     the code lacks
    */
   public record Finding(String kind, String text) {}
 

@@ -95,7 +95,7 @@ public final class StateClaims {
     return !byOldId.containsKey(old) && !plan.allowsNonRestoredState() && !isDroppedByName(old);
   }
 
-  /** Returns whether an operator's state is dropped, but only if it holds no unfinished work. */
+  /** Returns whether an operator's state is dropped, but only if it is empty. */
   public boolean mustHaveFinished(OperatorID old, BareContext context) {
     return !byOldId.containsKey(old) && !UnfinishedWork.mayBeLost(() -> context.mayLoseWork());
   }
@@ -104,12 +104,15 @@ public final class StateClaims {
    * Checks the states of an operator that {@link #mustHaveFinished}.
    *
    * @param filled the names of the states that are not empty
-   * @throws JobDefinitionException if they hold unfinished work
+   * @throws JobDefinitionException if there is any, because records may wait in it
    */
   public void requireFinished(OperatorID old, List<String> filled) {
     Set<UnfinishedWork> work = UnfinishedWork.in(filled);
     if (!work.isEmpty()) {
       throw UnfinishedWork.refusal(UnfinishedWork.describe(work, describe(old)));
+    }
+    if (!filled.isEmpty()) {
+      throw UnfinishedWork.refusal(UnfinishedWork.OTHER_STATE + describe(old));
     }
   }
 

@@ -23,6 +23,9 @@ enum UnfinishedWork {
       "(streaming_committer|writer)_raw_states|bucket-states|iceberg-files-committer-state"),
   TIMERS("timers", "_timer_state/.*");
 
+  /** Describes any other state, in which records may wait too. The operator follows. */
+  static final String OTHER_STATE = "state that is not empty in ";
+
   private final String words;
   private final Pattern states;
 
@@ -39,6 +42,11 @@ enum UnfinishedWork {
       found.remove(TIMERS); // They only serve the other work.
     }
     return found;
+  }
+
+  /** Returns whether one of these states is not a queue of timers. */
+  static boolean hasMoreThanTimers(List<String> names) {
+    return !names.stream().allMatch(TIMERS.states.asMatchPredicate());
   }
 
   /** Describes the work of an operator for a message. */

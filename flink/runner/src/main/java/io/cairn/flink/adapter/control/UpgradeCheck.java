@@ -7,6 +7,7 @@ import io.cairn.api.bare.BareOperator;
 import io.cairn.api.bare.StoredJob;
 import io.cairn.flink.adapter.control.ControlState.Chain;
 import io.cairn.flink.adapter.control.StateClaims.Claim;
+import io.cairn.flink.adapter.operatorstate.ContinuedFiles;
 import io.cairn.flink.adapter.operatorstate.SnapshotSlot;
 import io.cairn.flink.adapter.operatorstate.StoredSubtask;
 import io.cairn.flink.adapter.plan.ChainedOperator;
@@ -34,9 +35,14 @@ final class UpgradeCheck {
   /** The unfinished work whose loss the user has not accepted. */
   private final List<String> endangered = new ArrayList<>();
 
+  /** The other states that a rollback would drop without the user's consent. */
+  private final List<String> held = new ArrayList<>();
+
+  private final ClassLoader loader;
   private int kept;
 
-  private UpgradeCheck(Plan plan, BareCheck check, StoredLayout layout) {
+  private UpgradeCheck(Plan plan, BareCheck check, StoredLayout layout, ClassLoader loader) {
+    this.loader = loader;
     this.plan = plan;
     this.check = check;
     this.layout = layout;
@@ -69,10 +75,10 @@ final class UpgradeCheck {
     }
     return layout.isEmpty()
         ? Optional.empty()
-        : Optional.of(new UpgradeCheck(plan, check, layout.get()).run(outline, loader));
+        : Optional.of(new UpgradeCheck(plan, check, layout.get(), loader).run(outline));
   }
 
-  private String run(StoredJob outline, ClassLoader loader) throws IOException {
+  private String run(StoredJob outline) throws IOException {
     RestoreCheck.checkOrigin(layout.control(), plan);
     for (Chain chain : layout.control().chains()) {
       if (outline.parallelism(chain.id()) > 0) {
@@ -91,10 +97,24 @@ final class UpgradeCheck {
       check.report(new CheckFinding(CheckFinding.Kind.UNFINISHED, work, ""));
       throw UnfinishedWork.refusal(work);
     }
+    if (!held.isEmpty()) {
+      String states = UnfinishedWork.OTHER_STATE + String.join(", ", held);
+      check.report(new CheckFinding(kindOfHeldState(), states, ""));
+      throw UnfinishedWork.refusal(states);
+    }
     return "the job keeps the state of " + kept + (kept == 1 ? " operator" : " operators");
   }
 
-  private void checkChain(Chain chain, StoredKeyedState keyed, Optional<StoredSubtask> subtask) {
+  private static CheckFinding.Kind kindOfHeldState() {
+    try {
+      return CheckFinding.Kind.HOLDS_STATE;
+    } catch (NoSuchFieldError e) { // The agent is of release 0.6.0.
+      return CheckFinding.Kind.UNFINISHED;
+    }
+  }
+
+  private void checkChain(Chain chain, StoredKeyedState keyed, Optional<StoredSubtask> subtask)
+      throws IOException {
     for (ChainedOperator old : chain.operators()) {
       boolean hasKeys = keyed.hasStates(old.id());
       boolean hasState =
@@ -110,6 +130,10 @@ final class UpgradeCheck {
         }
       } else if (claim.isPresent()) {
         kept++;
+        if (subtask.isPresent() && !subtask.get().isClosed()) {
+          ContinuedFiles.refuse(
+              () -> check.isCutContinued(), subtask.get().stateOf(old.id()), loader);
+        }
         checkClaim(claim.get(), hasKeys);
       } else if (claims.isUnclaimed(old.id())) {
         unclaimed.add(old.id());
@@ -121,6 +145,10 @@ final class UpgradeCheck {
         List<String> states = new ArrayList<>(keyed.states(old.id()));
         subtask.ifPresent(one -> states.addAll(one.filledStates(old.id())));
         checkDropped(old.id(), UnfinishedWork.in(states));
+        if (UnfinishedWork.hasMoreThanTimers(states)
+            && !UnfinishedWork.mayBeLost(() -> check.mayLoseWork())) {
+          held.add(name); // A keyed state counts once it is declared.
+        }
       }
     }
   }
