@@ -1,5 +1,6 @@
 package io.cairn.changes;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -9,9 +10,12 @@ public final class SimulateChanges {
 
   public static void main(String[] words) throws ReflectiveOperationException {
     int seeds = Integer.parseInt(words[1]);
-    List<?> failures = VirtualTime.run(Map.of(), Long.parseLong(words[0]), seeds, seeds);
+    List<Object> failures = new ArrayList<>();
+    for (boolean upserts : List.of(false, true)) {
+      failures.addAll(VirtualTime.run(Map.of(), upserts, Long.parseLong(words[0]), seeds, seeds));
+    }
     failures.forEach(System.out::println);
-    System.out.println(failures.size() + " of " + seeds + " seeds have failed");
+    System.out.println(failures.size() + " of " + 2 * seeds + " runs have failed");
     System.exit(failures.isEmpty() ? 0 : 1);
   }
 }

@@ -13,6 +13,7 @@ import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.leader.JobPlans;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.SteppedLeader;
+import io.cairn.coordinator.leader.agents.UnfencedAttempt;
 import io.cairn.coordinator.progress.TaskCounters;
 import io.cairn.coordinator.progress.TaskHealth;
 import io.cairn.coordinator.session.AgentMessages;
@@ -67,6 +68,9 @@ public final class SimulatedCluster implements Testbed {
   private SimulatedAttempt attempt;
   private long stuckMillis;
 
+  /** Whether the running attempt has made a call to the store of upserts that hangs. */
+  private boolean hasHungCall;
+
   private SimulatedCluster(long seed, StateResources resources) throws Exception {
     Path work = Files.createTempDirectory("cairn-changes-");
     BlobStore store = new InMemoryBlobStore();
@@ -82,19 +86,26 @@ public final class SimulatedCluster implements Testbed {
 
   /**
    * Runs some seeds, prints what they have done, and returns the failure of each that has failed.
+   *
+   * @param upserts whether the seeds are those of {@link OrderRun} instead of {@link ChangeRun}
    */
-  public static List<String> run(long firstSeed, int seeds, int maxFailures) throws Exception {
+  public static List<String> run(boolean upserts, long firstSeed, int seeds, int maxFailures)
+      throws Exception {
     List<String> failures = new ArrayList<>();
     Tally tally = new Tally();
     try (StateResources resources = StateResources.ofDefaultSizes()) {
       for (long seed = firstSeed;
           seed < firstSeed + seeds && failures.size() < maxFailures;
           seed++) {
+        tally.add("seeds");
         current = new SimulatedCluster(seed, resources);
         current.host.uploader().start();
         try {
-          tally.add("seeds");
-          new ChangeRun(seed, current, tally).run();
+          if (upserts) {
+            new OrderRun(seed, current, tally).run();
+          } else {
+            new ChangeRun(seed, current, tally).run();
+          }
         } catch (AssertionError e) {
           failures.add(e.getMessage());
         } finally {
@@ -188,6 +199,10 @@ public final class SimulatedCluster implements Testbed {
     if (attempt != null && !(runs && attempt.isOf(newest))) {
       attempt.stop();
       attempt = null;
+      job.upserts().answerNewCalls();
+    }
+    if (job.upserts().hungCalls() == 0) {
+      leader.setUnfenced(List.of());
     }
     if (!runs) {
       return;
@@ -196,14 +211,24 @@ public final class SimulatedCluster implements Testbed {
       attempt = new SimulatedAttempt(AgentMessages.deploy(state, newest).orElseThrow(), host);
       attempt.start(job, newest, state.wallMillis());
       stuckMillis = 0;
+      hasHungCall = false;
     }
     int version = Version.parse(newest.spec().arguments().get(CountedJob.VERSION)).number();
-    if (job.conditions(JobArguments.none()).hanging() == version) {
+    if (job.conditions(JobArguments.none()).hanging() == version
+        || (hasHungCall && job.upserts().hungCalls() > 0)) {
       stuckMillis += TICK.toMillis();
     } else {
       stuckMillis = 0;
       job.answerCalls(random::nextBoolean);
+      int hung = job.upserts().hungCalls();
       attempt.step(AgentMessages.view(state, newest), TICK, state.wallMillis(), random);
+      hasHungCall = job.upserts().hungCalls() > hung;
+      if (hasHungCall) {
+        attempt.takeReports(); // A task in a call reports nothing, and this attempt is replaced.
+        long number = newest.attemptNumber().value();
+        leader.setUnfenced(
+            List.of(new UnfencedAttempt(newest.id().value(), newest.spec().name(), number, 0)));
+      }
     }
     var still = new TaskCounters.Still(stuckMillis, TaskCounters.Doing.WORKING, 0, stuckMillis, "");
     live.tasks()

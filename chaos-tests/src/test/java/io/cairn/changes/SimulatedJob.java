@@ -35,6 +35,7 @@ final class SimulatedJob extends CountedJob {
   private final Map<String, Long> marks = new ConcurrentHashMap<>();
   private final List<Runnable> openCalls = new ArrayList<>();
   private final Map<Thread, CountDownLatch> retries = new ConcurrentHashMap<>();
+  private final UpsertStore upserts = new UpsertStore();
   private final Thread tasks = Thread.currentThread();
   private volatile Conditions conditions = Conditions.healthy(0);
 
@@ -45,6 +46,7 @@ final class SimulatedJob extends CountedJob {
   /** Sets the conditions. At the end of an outage, it waits until the sinks have caught up. */
   void set(Conditions now) {
     conditions = now;
+    upserts.setHanging(now.unreachable().equals(Version.OUT));
     if (now.unreachable().isEmpty()) {
       retries.forEach(
           (thread, retry) -> {
@@ -93,11 +95,20 @@ final class SimulatedJob extends CountedJob {
 
   @Override
   protected void addSink(Stream<String> lines, Version.Node node, JobArguments arguments) {
-    lines.rebalance().sink(node.id(), node.parallelism(), () -> sink(node));
+    if (node.kind() == Version.Kind.UPSERT) {
+      lines.sink(node.id(), node.parallelism(), upserts.sinks(node.keys(), rowsOf(node.id())));
+    } else {
+      lines.rebalance().sink(node.id(), node.parallelism(), () -> sink(node));
+    }
+  }
+
+  UpsertStore upserts() {
+    return upserts;
   }
 
   private Sink<String> sink(Version.Node node) {
     return switch (node.kind()) {
+      case STRICT -> new StrictSink(rowsOf(node.id()));
       case FILES ->
           new TransactionalFileSink<String>(output.resolve(node.id()).toUri(), line -> line);
       default ->

@@ -44,15 +44,19 @@ public final class VirtualTime {
    * @param bugs the bugs to plant, by the name of the class
    */
   static List<?> run(
-      Map<String, AsmVisitorWrapper> bugs, long firstSeed, int seeds, int maxFailures)
+      Map<String, AsmVisitorWrapper> bugs,
+      boolean upserts,
+      long firstSeed,
+      int seeds,
+      int maxFailures)
       throws ReflectiveOperationException {
     Map<String, AsmVisitorWrapper> changes = new HashMap<>(redirections());
     bugs.forEach((type, bug) -> changes.merge(type, bug, AsmVisitorWrapper.Compound::new));
     return (List<?>)
         new PlantedClassLoader(changes, true)
             .loadClass(SimulatedCluster.class.getName())
-            .getMethod("run", long.class, int.class, int.class)
-            .invoke(null, firstSeed, seeds, maxFailures);
+            .getMethod("run", boolean.class, long.class, int.class, int.class)
+            .invoke(null, upserts, firstSeed, seeds, maxFailures);
   }
 
   private static Map<String, AsmVisitorWrapper> redirections() {
@@ -71,38 +75,44 @@ public final class VirtualTime {
             .stub()
             .on(WRITTEN);
     return Map.of(
-        "io.cairn.cli.admin.ChangeWatch", waits,
-        "io.cairn.cli.admin.JobStart", waits,
+        "io.cairn.cli.admin.ChangeWatch",
+        waits,
+        "io.cairn.cli.admin.JobStart",
+        waits,
+        "io.cairn.cli.admin.JobRescaleCommand",
+        waits,
         "io.cairn.cli.client.Confirmation",
-            MemberSubstitution.relaxed().method(named("line")).stub().on(WRITTEN),
-        "io.cairn.admin.Connections", noClient,
-        "io.cairn.coordinator.cluster.PeerClient", noClient,
+        MemberSubstitution.relaxed().method(named("line")).stub().on(WRITTEN),
+        "io.cairn.admin.Connections",
+        noClient,
+        "io.cairn.coordinator.cluster.PeerClient",
+        noClient,
         "io.cairn.admin.Transport",
-            MemberSubstitution.relaxed()
-                .method(named("call"))
-                .replaceWith(method(DirectRequests.class, "call"))
-                .method(named("slow"))
-                .replaceWith(method(DirectRequests.class, "slow"))
-                .on(WRITTEN),
+        MemberSubstitution.relaxed()
+            .method(named("call"))
+            .replaceWith(method(DirectRequests.class, "call"))
+            .method(named("slow"))
+            .replaceWith(method(DirectRequests.class, "slow"))
+            .on(WRITTEN),
         "io.cairn.coordinator.admin.AdminServer",
-            MemberSubstitution.relaxed()
-                .method(named("pool").and(takesArguments(3)))
-                .replaceWith(own("pool"))
-                .method(named("pool").and(takesArguments(2)))
-                .replaceWith(own("watchedPool"))
-                .on(WRITTEN),
+        MemberSubstitution.relaxed()
+            .method(named("pool").and(takesArguments(3)))
+            .replaceWith(own("pool"))
+            .method(named("pool").and(takesArguments(2)))
+            .replaceWith(own("watchedPool"))
+            .on(WRITTEN),
         "io.cairn.agent.runtime.RetryingSinkCalls",
-            MemberSubstitution.relaxed()
-                .method(named("sleep"))
-                .replaceWith(own("awaitStore"))
-                .on(WRITTEN),
+        MemberSubstitution.relaxed()
+            .method(named("sleep"))
+            .replaceWith(own("awaitStore"))
+            .on(WRITTEN),
         "io.cairn.api.AsyncOperator",
-            MemberSubstitution.relaxed()
-                .method(named("take").and(takesArguments(0)))
-                .replaceWith(own("awaitAnswer"))
-                .method(named("poll").and(takesArguments(2)))
-                .replaceWith(own("awaitAnswerWithin"))
-                .on(WRITTEN));
+        MemberSubstitution.relaxed()
+            .method(named("take").and(takesArguments(0)))
+            .replaceWith(own("awaitAnswer"))
+            .method(named("poll").and(takesArguments(2)))
+            .replaceWith(own("awaitAnswerWithin"))
+            .on(WRITTEN));
   }
 
   private static Method own(String name) {

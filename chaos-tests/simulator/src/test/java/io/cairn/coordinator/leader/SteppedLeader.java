@@ -3,6 +3,7 @@ package io.cairn.coordinator.leader;
 import io.cairn.coordinator.leader.agents.AgentLiveness;
 import io.cairn.coordinator.leader.agents.AgentSigns;
 import io.cairn.coordinator.leader.agents.KeptSnapshots;
+import io.cairn.coordinator.leader.agents.UnfencedAttempt;
 import io.cairn.coordinator.leader.loop.Reconciler;
 import io.cairn.coordinator.leader.placement.Preparer;
 import io.cairn.coordinator.leader.plan.Action;
@@ -48,6 +49,7 @@ public final class SteppedLeader implements ReplicatedState {
   private final Preparer preparer;
   private ClusterState state = ClusterState.empty();
   private long index;
+  private List<UnfencedAttempt> unfenced = List.of();
 
   public SteppedLeader(LiveProgress live) {
     this.live = live;
@@ -58,6 +60,11 @@ public final class SteppedLeader implements ReplicatedState {
         List.of(
             new AgentEvent.RegisterAgent(
                 AGENT, "nonce", "127.0.0.1", 1, 64, SalvageWait.NONE, "", "")));
+  }
+
+  /** Sets the attempts of which the agent reports that they can still write without fencing. */
+  public void setUnfenced(List<UnfencedAttempt> attempts) {
+    unfenced = attempts;
   }
 
   /** Lets time pass, and does what the leader then decides. No file is written or deleted. */
@@ -77,7 +84,7 @@ public final class SteppedLeader implements ReplicatedState {
             state,
             0,
             state.elapsedMillis(),
-            Map.of(AGENT, new LeaderView.Seen(true, 0, heartbeat)),
+            Map.of(AGENT, new LeaderView.Seen(true, 0, heartbeat, unfenced)),
             Set.of(),
             LEASE_MILLIS,
             0,
