@@ -18,6 +18,7 @@ import io.cairn.localcluster.Loopback;
 import io.cairn.process.HostPort;
 import io.cairn.process.launch.Jvm;
 import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -175,6 +176,13 @@ public final class FlinkCluster implements Closeable {
     @CanIgnoreReturnValue
     public Builder jarsIn(Path directory) {
       classPath = directory + "/*";
+      return this;
+    }
+
+    /** Lets the classes in this directory take the place of the shipped ones, to plant a bug. */
+    @CanIgnoreReturnValue
+    public Builder classesFirst(Path directory) {
+      classPath = directory + File.pathSeparator + classPath;
       return this;
     }
 
