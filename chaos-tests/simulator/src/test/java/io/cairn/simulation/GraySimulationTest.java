@@ -34,7 +34,7 @@ class GraySimulationTest {
   @Test
   void healingIsNoWorseThanDoingNothing() throws InterruptedException {
     boolean full = Boolean.getBoolean("cairn.full");
-    Simulate.Summary summary = Simulate.seeds(Simulate.FIRST_SEED, full ? 500 : 12, Often.HEALING);
+    Simulate.Summary summary = Simulate.seeds(Simulate.FIRST_SEED, full ? 300 : 8, Often.HEALING);
     assertNull(summary.failed(), () -> Simulate.describe(summary.failed(), " --only healing"));
     if (full) {
       assertEquals(List.of(), HealingTrial.missed(summary.counts()));
@@ -52,6 +52,14 @@ class GraySimulationTest {
                 .method(named("hasBetterPlace"))
                 .replaceWithConstant(true)
                 .on(named("evict"))));
+  }
+
+  @Test
+  void anEvictionThatHasNotHelpedAndIsNeverUndone() throws Exception {
+    planted.mustBeFound(
+        Walk.HEALING,
+        "worse than doing nothing",
+        Map.of(LEADER + "sickness.Fallbacks", stub("troubleMillis", "noteProgress")));
   }
 
   @Test

@@ -31,8 +31,8 @@ import java.util.stream.Stream;
  * progress at the end of the first run must do so in the second, with few more restarts.
  */
 final class HealingTrial {
-  /** Healing may cost a sound job one restart for each of the two faults. */
-  static final int MORE_RESTARTS = 2;
+  /** An eviction, two failures on an agent that seemed better, and one for the second fault. */
+  static final int MORE_RESTARTS = 4;
 
   private static final long SECOND = 1_000 * World.MILLI;
   private static final long FAULTS_LAST = 70 * SECOND;
@@ -49,6 +49,7 @@ final class HealingTrial {
     AGENT,
     /** This one lets a job go on, so that a needless move shows. */
     SLOW_AGENT,
+    /** With an even seed, one agent of the second pool is only slow, and so the better place. */
     POOL,
     LEADER_BESIDE_AN_UNREACHABLE_FOLLOWER,
     LEAK,
@@ -171,13 +172,7 @@ final class HealingTrial {
     int first = random.nextInt(2);
     pin("job1", "a" + (1 + first));
     pin("job2", "a" + (2 - first));
-    pin(
-        "job3",
-        cluster.agents().stream()
-            .filter(one -> one.pool.equals(PoolMoves.SECOND))
-            .findFirst()
-            .orElseThrow()
-            .id);
+    pin("job3", agentsIn(PoolMoves.SECOND).get(0));
     simulation.advanceWhile(() -> true, 4 * SECOND);
   }
 
@@ -209,17 +204,23 @@ final class HealingTrial {
     String name = "job" + (1 + random.nextInt(3));
     JobState job = job(name);
     List<String> used = agentsOf(name);
-    List<String> pool =
-        cluster.agents().stream()
-            .filter(one -> one.pool.equals(job.pool()))
-            .map(one -> one.id)
-            .toList();
+    List<String> pool = agentsIn(job.pool());
     Ailment ailment = anyOf(OF_AGENTS);
     String victim = anyOf(fault == Fault.AGENT && random.nextBoolean() ? pool : used);
     return switch (fault) {
       case AGENT -> () -> ailments.inflict(victim, ailment);
       case SLOW_AGENT -> () -> ailments.inflict(victim, Ailment.SLOW_DISK);
-      case POOL -> () -> pool.forEach(agent -> ailments.inflict(agent, ailment));
+      case POOL -> {
+        if (seed % 2 != 0) {
+          yield () -> pool.forEach(agent -> ailments.inflict(agent, ailment));
+        }
+        String slow = agentsOf("job3").get(0);
+        yield () ->
+            agentsIn(PoolMoves.SECOND)
+                .forEach(
+                    agent ->
+                        ailments.inflict(agent, agent.equals(slow) ? Ailment.SLOW_DISK : ailment));
+      }
       case LEADER_BESIDE_AN_UNREACHABLE_FOLLOWER -> {
         String leader = cluster.leader().id;
         String follower =
@@ -236,7 +237,7 @@ final class HealingTrial {
       }
       case LEAK -> {
         sound.remove(name);
-        long rate = 100 + random.nextInt(400);
+        long rate = 100L + random.nextInt(400);
         yield () -> ailments.leaks.put(job.id().value(), rate);
       }
       case CANCELLED_TASKS_THAT_DO_NOT_END -> {
@@ -250,6 +251,13 @@ final class HealingTrial {
                         .keepsTask(job.id().value(), job.attemptNumber().value()));
       }
     };
+  }
+
+  private List<String> agentsIn(String pool) {
+    return cluster.agents().stream()
+        .filter(one -> one.pool.equals(pool))
+        .map(one -> one.id)
+        .toList();
   }
 
   private <T> T anyOf(List<T> things) {

@@ -32,7 +32,10 @@ public final class Destinations {
             plan.view(),
             job,
             from.isDraining() ? Diagnosis.Standing.FAULTY : diagnosis.standing(from, job.id()),
-            agent -> !diagnosis.troubled().contains(agent.id()) && proof.test(agent));
+            agent ->
+                (!diagnosis.troubled().contains(agent.id())
+                        || diagnosis.isFallback(agent.id(), job.id()))
+                    && proof.test(agent));
     return fits(plan, job, plan.suspects().permitted(job, better));
   }
 

@@ -26,6 +26,7 @@ import java.util.function.Function;
  * @param troubled the agents of which some probe is in trouble, however briefly
  * @param exits for each process that wishes to exit, why it must wait, or else an empty string
  * @param drainedMillis when this leader first saw each drain, by the clock in the replicated state
+ * @param fallbacks the jobs that an eviction has not helped
  */
 public record Diagnosis(
     boolean acts,
@@ -35,9 +36,14 @@ public record Diagnosis(
     Map<JobId, Map<Integer, TaskCounters>> stuck,
     Set<AgentId> troubled,
     Map<Placement, String> exits,
-    Map<AgentId, Long> drainedMillis) {
+    Map<AgentId, Long> drainedMillis,
+    Map<JobId, Fallback> fallbacks) {
   public static final Diagnosis NONE =
-      new Diagnosis(true, Map.of(), List.of(), Map.of(), Map.of(), Set.of(), Map.of(), Map.of());
+      new Diagnosis(
+          true, Map.of(), List.of(), Map.of(), Map.of(), Set.of(), Map.of(), Map.of(), Map.of());
+
+  /** A sick agent on which a job completes checkpoints, and the agents on which it has not. */
+  public record Fallback(AgentId agent, Set<AgentId> futile) {}
 
   /**
    * How well an agent suits a job. The best comes first. Placement, standbys, drains and evictions
@@ -62,8 +68,23 @@ public record Diagnosis(
     return findings.getOrDefault(agent.id(), List.of());
   }
 
+  /** Returns whether the job has got no further on this agent than on the sick one that it left. */
+  public boolean isFutile(AgentId agent, JobId job) {
+    Fallback fallback = fallbacks.get(job);
+    return fallback != null && fallback.futile().contains(agent);
+  }
+
+  boolean isFallback(AgentId agent, JobId job) {
+    Fallback fallback = fallbacks.get(job);
+    return fallback != null && fallback.agent().equals(agent);
+  }
+
   Standing standing(AgentState agent, JobId job) {
-    Standing standing = agent.bars(job) ? Standing.SUSPECTED : Standing.HEALTHY;
+    if (isFallback(agent.id(), job)) {
+      return Standing.DOUBTFUL;
+    }
+    Standing standing =
+        agent.bars(job) || isFutile(agent.id(), job) ? Standing.SUSPECTED : Standing.HEALTHY;
     Exclusion exclusion = agent.exclusion(Exclusion.ALL_JOBS);
     if (exclusion != null
         && exclusion.isActive()

@@ -42,6 +42,7 @@ public final class Examiner {
   private final Map<AgentId, Long> healthySince = new HashMap<>();
   private final Map<AgentId, Long> drainedMillis = new HashMap<>();
   private final ExitBudget exits = new ExitBudget();
+  private final Fallbacks fallbacks = new Fallbacks();
   private Diagnosis current = Diagnosis.NONE;
   private long renewedMillis = -RENEW_MILLIS;
   private long restarts;
@@ -125,7 +126,8 @@ public final class Examiner {
         stuck,
         troubled,
         exits.update(view, present, acts),
-        Map.copyOf(drainedMillis));
+        Map.copyOf(drainedMillis),
+        acts ? fallbacks.update(view, findings) : Map.of());
   }
 
   private List<AgentState> present(LeaderView view) {

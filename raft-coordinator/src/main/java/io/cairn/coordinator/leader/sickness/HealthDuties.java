@@ -69,7 +69,10 @@ public final class HealthDuties {
               new HealthEvent.ExclusionServed(agent.id(), exclusion.job()));
         }
       }
-      if (agent.drain() != null || view.diagnosis().of(agent).stream().anyMatch(Finding::isSick)) {
+      if (agent.drain() != null
+          || view.diagnosis().of(agent).stream().anyMatch(Finding::isSick)
+          || view.diagnosis().fallbacks().values().stream()
+              .anyMatch(one -> one.futile().contains(agent.id()))) {
         toLeave.put(agent.id(), agent);
       }
     }
@@ -193,6 +196,11 @@ public final class HealthDuties {
             "agent " + agent.id() + " is sick: " + finding.evidence(),
             other -> finding.better().contains(other.id().value()));
       }
+    }
+    if (view.diagnosis().isFutile(agent.id(), job.id())) {
+      return new Departure(
+          "it completes no checkpoint on agent " + agent.id() + ", unlike on the sick agent before",
+          other -> true);
     }
     Long drainedMillis = view.diagnosis().drainedMillis().get(agent.id());
     return drainedMillis != null
