@@ -263,7 +263,7 @@ class PlantedBugsTest {
             MemberSubstitution.relaxed()
                 .method(named("salvage"))
                 .replaceWith(older)
-                .on(named("apply"))));
+                .on(named("failed"))));
   }
 
   @Test
