@@ -243,6 +243,24 @@ class HealthDutiesTest {
   }
 
   @Test
+  void theLastAgentToRecoverFromAnOutageGetsTimeToTryAgain() {
+    int first = s.placement().indexOf("a1");
+    int last = s.placement().indexOf("a2");
+    s.request(CheckpointKind.PERIODIC);
+    for (int task : List.of(first, last)) {
+      s.apply(
+          new JobEvent.TaskStatusUpdate(
+              JOB, s.job().attemptNumber(), task, TaskPhase.LOCAL, new CheckpointId(2), ""));
+    }
+    pass(60);
+    s.ack(2, first);
+    pass(15);
+    assertFalse(isBarred());
+    pass(10);
+    assertTrue(isBarred());
+  }
+
+  @Test
   void aJobLeavesTheAgentOnWhichItHasFailedTwice() {
     for (int i = 0; i < 2; i++) {
       int task = s.placement().indexOf("a2");

@@ -59,6 +59,12 @@ final class UploadStalls {
   private Map<Upload, Long> highestBytes = Map.of();
   private final Map<AgentId, Long> dueMillis = new HashMap<>();
   private final Map<AgentId, Long> uploadedMillis = new HashMap<>();
+
+  /**
+   * When each agent's uploads were last overdue, if that was less than {@link #OVERDUE_MILLIS} ago.
+   */
+  private final Map<AgentId, Long> stalledMillis = new HashMap<>();
+
   private @Nullable ProbeHistory writes;
   private @Nullable CompletableFuture<?> writing;
   private long nextWriteMillis;
@@ -116,6 +122,13 @@ final class UploadStalls {
       overdue |= addRefusals(view, job, stalls);
     }
     testWrites(overdue);
+    stalls.forEach(
+        (agent, own) -> {
+          if (own.values().stream().anyMatch(stall -> stall.millis() > 0)) {
+            stalledMillis.put(agent, nowMillis);
+          }
+        });
+    stalledMillis.values().removeIf(last -> nowMillis - last >= OVERDUE_MILLIS);
     if (overdue) {
       view.state().jobs().values().forEach(this::noteUploads);
     } else {
@@ -143,9 +156,13 @@ final class UploadStalls {
     }
   }
 
-  /** Returns {@link Evidence.Member#uploadedMillis}. It is known only while an upload stalls. */
+  /**
+   * Returns {@link Evidence.Member#uploadedMillis}. It is known only while an upload stalls. The
+   * first agent to recover from an outage proves nothing, until the others have had time to try
+   * again.
+   */
   long uploadedMillis(AgentId agent) {
-    return uploadedMillis.getOrDefault(agent, -1L);
+    return stalledMillis.containsKey(agent) ? -1 : uploadedMillis.getOrDefault(agent, -1L);
   }
 
   /** Adds the agent that has lately failed several checkpoints in a row, if there is one. */
