@@ -61,7 +61,7 @@ final class JobFilesIT {
               settings: {execution.checkpointing.interval: 500ms}
             """
                 .formatted(jar, Tally.class.getName(), home, "file://" + output(), version);
-    assertJobSurvives("tally", file, "(uid count)");
+    assertJobSurvives("tally", file, "(uid count)", true);
   }
 
   @Test
@@ -107,15 +107,19 @@ final class JobFilesIT {
             flink: {home: %s}
             """
                 .formatted("file://" + output(), version == 3 ? "id" : counts, version, home);
-    assertJobSurvives("counts", file, "the plan of the SQL has changed");
+    assertJobSurvives("counts", file, "the plan of the SQL has changed", false);
     assertThat(cluster.cairn("job", "show", "counts"))
         .contains(
             "Source: numbers", "TableSourceScan(table=[[numbers]]", "OverAggregate(partitionBy=");
   }
 
-  /** Version 2 keeps the state of version 1, and version 3 does not claim it. */
-  private void assertJobSurvives(String name, IntFunction<String> file, String refusal)
-      throws Exception {
+  /**
+   * Version 2 keeps the state of version 1, and version 3 does not claim it.
+   *
+   * @param addsState whether version 2 has further state, which a rollback drops only with consent
+   */
+  private void assertJobSurvives(
+      String name, IntFunction<String> file, String refusal, boolean addsState) throws Exception {
     assertThat(apply(file.apply(1))).contains(name + ": submit");
     awaitMoreOf("v1");
     assertThat(apply(file.apply(1))).contains("nothing to do");
@@ -124,7 +128,12 @@ final class JobFilesIT {
             "no operator of the job claims the state of", refusal, "nothing was changed");
     assertThat(apply(file.apply(2))).contains("upgrade 1 is done");
     awaitMoreOf("v2");
-    assertThat(cluster.cairn("job", "rollback", name, "--keep-state"))
+    String option = addsState ? "--drop-state=flink-control/cairn.unfinished" : "--yes";
+    if (addsState) {
+      assertThatThrownBy(() -> cluster.cairn("job", "rollback", name, "--yes"))
+          .hasMessageContainingAll("not empty", "(uid added)", "nothing was changed");
+    }
+    assertThat(cluster.cairn("job", "rollback", name, "--keep-state", option))
         .contains("the rollback is done");
     awaitMoreOf("v1");
     cluster.cairn("job", "cancel", name, "--yes");
