@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Transfers the leadership to another coordinator, and limits how often that happens. The same
@@ -17,12 +18,17 @@ public final class LeadershipTransfers {
   /** The pause between two transfers, as a multiple of the agents' lease. */
   private static final long PAUSE_LEASES = 20;
 
+  /** A transfer that has ended with the same leader is repeated so often without a pause. */
+  private static final int RETRIES = 2;
+
   private static final String REASON = "because it reached fewer than half of the agents";
 
   private final ReplicatedState replicated;
   private final long pauseMillis;
   private final LongSupplier nanoClock;
   private boolean tried;
+  private int retries;
+  private @Nullable LeaderChange left;
   private long lastNanos;
 
   public LeadershipTransfers(ReplicatedState replicated, long leaseMillis, LongSupplier nanoClock) {
@@ -33,7 +39,16 @@ public final class LeadershipTransfers {
 
   boolean mayTry() {
     long since = TimeUnit.NANOSECONDS.toMillis(nanoClock.getAsLong() - lastNanos);
-    return !tried || since >= pauseMillis;
+    return !tried || since >= pauseMillis || (retries < RETRIES && hasComeStraightBack());
+  }
+
+  /** A transfer has tested no other coordinator if this one has won the election that followed. */
+  private boolean hasComeStraightBack() {
+    LeaderChange now = replicated.state().members().lastLeader();
+    return now != null
+        && left != null
+        && now.number() == left.number() + 1
+        && now.leader().equals(left.leader());
   }
 
   /**
@@ -44,6 +59,8 @@ public final class LeadershipTransfers {
    */
   boolean handOver(boolean hasReachedAgents) {
     replicated.explainHandover(REASON);
+    retries = hasComeStraightBack() ? retries + 1 : 0;
+    left = replicated.state().members().lastLeader();
     tried = true;
     lastNanos = nanoClock.getAsLong();
     Set<String> failed = new HashSet<>();
