@@ -36,7 +36,7 @@
     <guava.version>33.8.0-jre</guava.version>
     <hadoop.version>3.5.0</hadoop.version>
     <!-- Later versions of s3-transfer-manager and sts do not resolve. -->
-    <awssdk.version>2.59.16</awssdk.version>
+    <awssdk.version>2.59.7</awssdk.version>
     <jackson.version>2.22.4</jackson.version>
     <!-- That of 2.22.4 does not resolve. -->
     <jackson-avro.version>2.22.1</jackson-avro.version>
