@@ -214,6 +214,10 @@ final class ChangelogWalk implements AutoCloseable {
       model.of(ModelState.BLOCK_STATE).put(ModelState.blockRow(task.range.first(), 0), later);
       local.add(observed(task, pending.finish()));
     }
+    if (!materializations.isEmpty() && random.nextBoolean()) {
+      tasks.forEach(task -> task.deleteRange(model, random.nextInt(ModelState.BLOCKS)));
+      count(Case.RANGE_DELETION_WHILE_MATERIALIZING, true);
+    }
     if (random.nextBoolean() || !allHaveAllFamilies()) {
       materialize();
     }
