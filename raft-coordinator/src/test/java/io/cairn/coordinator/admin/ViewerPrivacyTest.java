@@ -233,8 +233,10 @@ class ViewerPrivacyTest {
 
   @Test
   void equalFailuresFormOneGroupAndTheJobDoesNotKeepUp() throws Exception {
-    // The replica's clock then leads the real one, so the last attempt never outlives the loop.
-    admin.replica.advance(Duration.ofMillis(System.currentTimeMillis()));
+    // An attempt counts as new within 30 s of the real time, so this leaves the test almost a
+    // minute.
+    long ahead = System.currentTimeMillis() + 28_000;
+    admin.replica.advance(Duration.ofMillis(ahead - admin.replica.state().wallMillis()));
     plant(13);
     String answer = access.as(Role.VIEWER, "GET", "/api/v1/jobs/1", "").text();
     JobInfo job = Answers.read(answer, JobInfo.class);
