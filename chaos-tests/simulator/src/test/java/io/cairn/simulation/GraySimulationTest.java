@@ -65,6 +65,17 @@ class GraySimulationTest {
     assertNull(summary.failed(), () -> Simulate.describe(summary.failed(), " --only healing"));
   }
 
+  /**
+   * A job leaks while an agent is sick. In the first two seeds, the exhausted agents are restarted.
+   * In the third they are not, so the sick agent is the last one on which a job can run.
+   */
+  @ParameterizedTest
+  @ValueSource(longs = {14_136, 14_342, 16_273})
+  void aSoundJobGetsPastALeakBesideASickAgent(long seed) throws InterruptedException {
+    Simulate.Summary summary = Simulate.seeds(seed, 1, Often.HEALING);
+    assertNull(summary.failed(), () -> Simulate.describe(summary.failed(), " --only healing"));
+  }
+
   @Test
   void anEvictionWithoutABetterPlace() throws Exception {
     planted.mustBeFound(

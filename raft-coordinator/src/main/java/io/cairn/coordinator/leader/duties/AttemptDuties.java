@@ -5,6 +5,7 @@ import io.cairn.coordinator.leader.placement.RestartPause;
 import io.cairn.coordinator.leader.placement.TaskPlacement;
 import io.cairn.coordinator.leader.plan.Action;
 import io.cairn.coordinator.leader.plan.ActionKey;
+import io.cairn.coordinator.leader.plan.Destinations;
 import io.cairn.coordinator.leader.plan.LeaderView;
 import io.cairn.coordinator.leader.plan.Move;
 import io.cairn.coordinator.leader.plan.Plan;
@@ -76,7 +77,11 @@ public final class AttemptDuties {
     (plan.suspects().all().contains(job.id())
             ? plan.suspects().place(job, agents -> place(plan, job, agents, kept))
             : place(plan, job, plan.view().available(job), kept))
-        .filter(placement -> !held || hasNewCopy(plan.view(), job, placement))
+        .filter(
+            placement ->
+                held
+                    ? hasNewCopy(plan.view(), job, placement)
+                    : !Destinations.expectsBetter(plan, job, placement))
         .ifPresent(placement -> start(plan, job, placement));
   }
 

@@ -2,15 +2,18 @@ package io.cairn.coordinator.leader.plan;
 
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.Placement;
 import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.value.AgentId;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Says whether a running job has a better place to go to, by the ranking in the {@link Diagnosis}.
- * This class has no side effects.
+ * Says whether a job has a better place to go to, by the ranking in the {@link Diagnosis}. This
+ * class has no side effects.
  */
 public final class Destinations {
   private Destinations() {}
@@ -37,6 +40,27 @@ public final class Destinations {
                         || diagnosis.isFallback(agent.id(), job.id()))
                     && proof.test(agent));
     return fits(plan, job, plan.suspects().permitted(job, better));
+  }
+
+  /**
+   * Returns whether the job should wait rather than start here, because an agent of its pool will
+   * soon be back as a new process. It would probably fail on a faulty agent, and so would a suspect
+   * beside another one.
+   */
+  public static boolean expectsBetter(Plan.Builder plan, JobState job, List<Placement> placement) {
+    LeaderView view = plan.view();
+    if (view.diagnosis().restarting().stream()
+        .map(view.state()::agent)
+        .noneMatch(agent -> agent != null && agent.serves(job))) {
+      return false;
+    }
+    Set<AgentId> ofRivals = plan.suspects().agentsOfRivals(job);
+    return placement.stream()
+        .map(place -> Objects.requireNonNull(view.state().agent(place.agent())))
+        .anyMatch(
+            agent ->
+                ofRivals.contains(agent.id())
+                    || view.diagnosis().standing(agent, job.id()) == Diagnosis.Standing.FAULTY);
   }
 
   private static List<AgentState> below(

@@ -25,8 +25,9 @@ import java.util.function.Function;
  * @param stuck the tasks that are stuck in their job's code, by job and task number
  * @param troubled the agents of which some probe is in trouble, however briefly
  * @param exits for each process that wishes to exit, why it must wait, or else an empty string
+ * @param restarting the agents whose new process is expected soon, and is worth waiting for
  * @param drainedMillis when this leader first saw each drain, by the clock in the replicated state
- * @param fallbacks the jobs that an eviction has not helped
+ * @param fallbacks the jobs that could go back to a sick agent
  */
 public record Diagnosis(
     boolean acts,
@@ -36,11 +37,13 @@ public record Diagnosis(
     Map<JobId, Map<Integer, TaskCounters>> stuck,
     Set<AgentId> troubled,
     Map<Placement, String> exits,
+    Set<AgentId> restarting,
     Map<AgentId, Long> drainedMillis,
     Map<JobId, Fallback> fallbacks) {
   public static final Diagnosis NONE =
       new Diagnosis(
-          true, Map.of(), List.of(), Map.of(), Map.of(), Set.of(), Map.of(), Map.of(), Map.of());
+          true, Map.of(), List.of(), Map.of(), Map.of(), Set.of(), Map.of(), Set.of(), Map.of(),
+          Map.of());
 
   /** A sick agent on which a job completes checkpoints, and the agents on which it has not. */
   public record Fallback(AgentId agent, Set<AgentId> futile) {}
@@ -74,9 +77,10 @@ public record Diagnosis(
     return fallback != null && fallback.futile().contains(agent);
   }
 
+  /** Returns whether the job should go back to this sick agent, because leaving has not helped. */
   boolean isFallback(AgentId agent, JobId job) {
     Fallback fallback = fallbacks.get(job);
-    return fallback != null && fallback.agent().equals(agent);
+    return fallback != null && fallback.agent().equals(agent) && !fallback.futile().isEmpty();
   }
 
   Standing standing(AgentState agent, JobId job) {
@@ -157,7 +161,7 @@ public record Diagnosis(
   }
 
   /** A job may get past a sick disk or store, but not past a dead link or a lack of resources. */
-  private boolean surelyFails(AgentState agent) {
+  boolean surelyFails(AgentState agent) {
     return of(agent).stream()
         .map(Finding::symptom)
         .anyMatch(symptom -> symptom == Symptom.LINKS || (acts && symptom == Symptom.RESOURCES));

@@ -63,6 +63,9 @@ public final class Suspects {
   /** The exits that each job's cancelled tasks have caused. They leave no doubt about the job. */
   private final SortedMap<JobId, List<AgentKills.Recent>> exits;
 
+  /** How many exhausted agents have named each job. No job is named more often than the guilty. */
+  private final Map<JobId, Integer> exhaustions = new HashMap<>();
+
   Suspects(LeaderView view) {
     this.view = view;
     List<AgentKills.Recent> all =
@@ -73,6 +76,14 @@ public final class Suspects {
             : List.of();
     kills = bySuspect(all, cause -> cause != AgentKill.Cause.TASK);
     exits = bySuspect(all, cause -> cause == AgentKill.Cause.TASK);
+    all.stream()
+        .filter(Suspects::isExhaustion)
+        .flatMap(recent -> recent.kill().suspects().stream())
+        .forEach(suspect -> exhaustions.merge(suspect.job(), 1, Integer::sum));
+  }
+
+  private boolean isMoreSuspect(JobId job, JobId other) {
+    return exhaustions.getOrDefault(job, 0) > exhaustions.getOrDefault(other, 0);
   }
 
   private static boolean isExhaustion(AgentKills.Recent recent) {
@@ -125,7 +136,7 @@ public final class Suspects {
     if (caused.size() >= KILLS) {
       return Optional.of(evidence(caused, " of this job"));
     }
-    List<AgentKills.Recent> own = kills.getOrDefault(job.id(), List.of());
+    List<AgentKills.Recent> own = killsOf(job.id());
     for (AgentKills.Recent recent : own) {
       AgentSigns signs = signsOf(recent);
       if (signs.probe(Symptom.RESOURCES).failingMillis() >= EXHAUSTED_MILLIS
@@ -153,7 +164,7 @@ public final class Suspects {
 
   /** Returns for how much longer the job may wait for agents of its own. */
   private long patienceMillis(JobState job) {
-    List<AgentKills.Recent> own = kills.getOrDefault(job.id(), List.of());
+    List<AgentKills.Recent> own = killsOf(job.id());
     if (own.isEmpty() || (own.size() == 1 && !isExhaustion(own.get(0)))) {
       return 0;
     }
@@ -177,7 +188,7 @@ public final class Suspects {
   List<AgentState> permitted(JobState job, List<AgentState> agents) {
     Set<AgentId> avoided = avoidedBy(job);
     return patienceMillis(job) > 0
-        ? withoutSoundJobs(agents)
+        ? harmless(job, agents)
         : agents.stream().filter(agent -> !avoided.contains(agent.id())).toList();
   }
 
@@ -191,8 +202,14 @@ public final class Suspects {
             .keySet();
   }
 
-  private List<AgentState> withoutSoundJobs(List<AgentState> agents) {
-    Set<AgentId> used = new HashSet<>();
+  /** Returns the agents of the other suspects, if the job is one itself. */
+  Set<AgentId> agentsOfRivals(JobState job) {
+    return kills.containsKey(job.id()) ? rivalsOf(job, all()).keySet() : Set.of();
+  }
+
+  /** Returns the agents that have no sound job, and that no job may need to go back to. */
+  private List<AgentState> harmless(JobState job, List<AgentState> agents) {
+    Set<AgentId> used = fallbacksOfOthers(job.id());
     for (JobState other : view.state().jobs().values()) {
       if (!kills.containsKey(other.id())) {
         Slots.of(other).forEach(place -> used.add(place.agent()));
@@ -208,6 +225,24 @@ public final class Suspects {
         .toList();
   }
 
+  /** Returns the sick agents to which other jobs could go back, unless those are more suspect. */
+  private Set<AgentId> fallbacksOfOthers(JobId job) {
+    Map<JobId, Diagnosis.Fallback> fallbacks = view.diagnosis().fallbacks();
+    Set<AgentId> agents = new HashSet<>();
+    fallbacks.forEach(
+        (other, fallback) -> {
+          if (!isMoreSuspect(other, job)) {
+            agents.add(fallback.agent());
+          }
+        });
+    Optional.ofNullable(fallbacks.get(job)).ifPresent(own -> agents.remove(own.agent()));
+    return agents;
+  }
+
+  private List<AgentKills.Recent> killsOf(JobId job) {
+    return kills.getOrDefault(job, List.of());
+  }
+
   /**
    * Places a suspect on its share of the agents, or on as few more as it needs. It prefers agents
    * without other suspects, and then those with few tasks. The result is empty if the job does not
@@ -219,12 +254,30 @@ public final class Suspects {
       JobState job, Function<List<AgentState>, Optional<List<Placement>>> placement) {
     List<AgentState> all = view.available(job);
     boolean waits = patienceMillis(job) > 0;
-    if (!waits
-        && kills.getOrDefault(job.id(), List.of()).stream().noneMatch(Suspects::isExhaustion)) {
+    if (waits && letsAnotherChooseFirst(job)) {
+      return Optional.empty();
+    }
+    if (!waits && killsOf(job.id()).stream().noneMatch(Suspects::isExhaustion)) {
       return placeApart(job, all, placement);
     }
-    return placeApart(job, withoutSoundJobs(all), placement)
+    return placeApart(job, harmless(job, all), placement)
         .or(() -> waits ? Optional.empty() : placeApart(job, all, placement));
+  }
+
+  /**
+   * Returns whether a job that is less suspect needs a place now. The agents that it has left, or
+   * for which it was evicted, only seem to be free.
+   */
+  private boolean letsAnotherChooseFirst(JobState suspect) {
+    return view.state().jobs().entries().values().stream()
+        .filter(job -> job.pool().equals(suspect.pool()) && isMoreSuspect(suspect.id(), job.id()))
+        .anyMatch(
+            job ->
+                exhaustions.containsKey(job.id())
+                    ? suffers(job)
+                    : job.status() == JobStatus.RESTARTING
+                        && job.budget().failuresInRow() <= 1
+                        && !kills.containsKey(job.id()));
   }
 
   private Optional<List<Placement>> placeApart(
@@ -239,9 +292,9 @@ public final class Suspects {
             .filter(id -> view.state().existing(id).pool().equals(job.pool()))
             .count();
     int share = (int) Math.max(1, agents.size() / Math.max(1, inPool));
-    List<AgentKills.Recent> own = kills.getOrDefault(job.id(), List.of());
+    List<AgentKills.Recent> own = killsOf(job.id());
     if (own.size() > 1 && patienceMillis(job) > 0) {
-      List<JobId> tied = tiedWith(own);
+      List<JobId> tied = tiedWith(own).stream().filter(id -> !isMoreSuspect(id, job.id())).toList();
       // After each kill another one starts first, so that each gets to run without the others.
       JobState first = view.state().existing(tied.get(own.size() % tied.size()));
       boolean isFirst = first.id().equals(job.id());
@@ -255,6 +308,7 @@ public final class Suspects {
     agents.sort(
         Comparator.comparing((AgentState agent) -> isSick(agent, job, rivals.keySet()))
             .thenComparing(agent -> rivals.getOrDefault(agent.id(), 0))
+            .thenComparing(view.diagnosis()::surelyFails)
             .thenComparing(agent -> taken.getOrDefault(agent.id(), 0)));
     for (int count = Math.min(share, agents.size()); count > 0; count += 1 + count / 8) {
       Optional<List<Placement>> found =

@@ -126,6 +126,7 @@ public final class Examiner {
         stuck,
         troubled,
         exits.update(view, present, acts),
+        acts ? exits.restarting(view, present) : Set.of(),
         Map.copyOf(drainedMillis),
         acts ? fallbacks.update(view, findings) : Map.of());
   }

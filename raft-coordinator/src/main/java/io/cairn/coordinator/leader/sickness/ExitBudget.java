@@ -38,6 +38,9 @@ final class ExitBudget {
   /** The pause before an agent's second exit. It doubles for each further one. */
   static final long PAUSE_MILLIS = 10_000;
 
+  /** For how long a job may wait for an agent to exit, and then for it to come back. */
+  static final long AWAITED_MILLIS = 30_000;
+
   private static final int MAX_DOUBLINGS = 6;
 
   /** The agents that may exit or have exited, until they are back. */
@@ -85,6 +88,28 @@ final class ExitBudget {
     return exits;
   }
 
+  /** Returns {@link Diagnosis#restarting}. */
+  Set<AgentId> restarting(LeaderView view, List<AgentState> present) {
+    Set<AgentId> restarting = new HashSet<>();
+    for (AgentState agent : present) {
+      AgentSigns.Exit wish = view.signs(agent).exit();
+      if (wish != null
+          && wish.job() <= 0
+          && wish.forMillis() < Judgement.PATIENCE_MILLIS + AWAITED_MILLIS
+          && isOfNoUse(view, agent)) {
+        restarting.add(agent.id());
+      }
+    }
+    for (Placement process : away) {
+      AgentState agent = view.state().agent(process.agent());
+      if (agent != null
+          && view.nowMillis() - grantedMillis.getOrDefault(agent.pool(), 0L) < AWAITED_MILLIS) {
+        restarting.add(agent.id());
+      }
+    }
+    return restarting;
+  }
+
   private static Placement processOf(AgentState agent) {
     return new Placement(agent.id(), agent.incarnation());
   }
@@ -99,16 +124,16 @@ final class ExitBudget {
             && (!processOf(agent).equals(process) || view.signs(agent).exit() == null));
   }
 
-  /** An agent that is only close to its limits goes on, as long as its jobs do. */
   private static boolean isWorthIt(
       LeaderView view, AgentState agent, AgentSigns.Exit wish, boolean acts) {
-    if (wish.job() > 0) {
-      return true;
-    }
+    return wish.job() > 0
+        || (acts && wish.forMillis() >= Judgement.PATIENCE_MILLIS && isOfNoUse(view, agent));
+  }
+
+  /** An agent that is only close to its limits goes on, as long as its jobs do. */
+  private static boolean isOfNoUse(LeaderView view, AgentState agent) {
     List<JobState> jobs = Slots.jobsOn(view.state(), agent);
-    return acts
-        && view.state().hasLevel(RuleLevel.CAREFUL_HEALING)
-        && wish.forMillis() >= Judgement.PATIENCE_MILLIS
+    return view.state().hasLevel(RuleLevel.CAREFUL_HEALING)
         && (jobs.isEmpty()
             || jobs.stream().anyMatch(Suspects::suffers)
             || suspects(view, processOf(agent)::equals).stream()
@@ -139,6 +164,9 @@ final class ExitBudget {
     }
     if (!missing.isEmpty()) {
       return "agent " + missing.get(0).id() + " is not back yet";
+    }
+    if (wish.job() <= 0 && Slots.jobsOn(view.state(), agent).isEmpty()) {
+      return ""; // This exit disturbs no job, and a waiting one may need the new process.
     }
     return soundJobThatWaits(view, agent)
         .map(job -> "the job " + job.spec().name() + " does not run again yet")

@@ -76,7 +76,9 @@ final class Fallbacks {
                   .filter(one -> one.getValue().counts(view.nowMillis()))
                   .map(Map.Entry::getKey)
                   .collect(Collectors.toUnmodifiableSet());
-          if (!futile.isEmpty() && row.despite().containsAll(troubles(view, row.agent(), 0))) {
+          if (row.despite().containsAll(troubles(view, row.agent(), 0))
+              && findings.getOrDefault(row.agent(), List.of()).stream()
+                  .noneMatch(finding -> finding.symptom() == Symptom.RESOURCES)) {
             fallbacks.put(id, new Diagnosis.Fallback(row.agent(), futile));
           }
         });
