@@ -50,6 +50,7 @@ public final class ReportOutbox {
   private static final class Entry {
     final Report report;
     long batch = UNSENT;
+    boolean due;
 
     Entry(Report report) {
       this.report = report;
@@ -79,6 +80,16 @@ public final class ReportOutbox {
   /** Adds reports in order. Returns false if the outbox could not take all of them. */
   boolean addAll(List<Report> reports) {
     return reports.stream().allMatch(this::add);
+  }
+
+  /** Marks the present reports as due, so that they are sent as soon as there is room. */
+  void markDue() {
+    entries.forEach(entry -> entry.due = true);
+  }
+
+  /** Returns whether a report is due and has not been sent. */
+  boolean hasDue() {
+    return entries.stream().anyMatch(entry -> entry.due && entry.batch == UNSENT);
   }
 
   /** Marks all unconfirmed reports as unsent, because a new session has begun. */

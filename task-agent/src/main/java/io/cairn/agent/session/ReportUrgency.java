@@ -1,5 +1,8 @@
 package io.cairn.agent.session;
 
+import io.cairn.protocol.v1.JobView;
+import io.cairn.protocol.v1.RunningCheckpoint;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +18,8 @@ import java.util.Map;
  * treats only the last one as urgent.
  *
  * <p>The last LOCAL still waits a moment. A small snapshot is uploaded in that time, and then one
- * entry of the Raft log holds both stages.
+ * entry of the Raft log holds both stages. If checkpoints are frequent, that entry also holds the
+ * sinks' commits of the checkpoint before, because nothing waits for those.
  */
 final class ReportUrgency {
 
@@ -37,6 +41,11 @@ final class ReportUrgency {
   /** The last LOCAL waits for this many ticks of the session, which is 25 to 50 ms. */
   private static final int LOCAL_TICKS = 2;
 
+  /** For each job, the ids of its latest unbroken series of frequent checkpoints. */
+  private final Map<Long, Series> frequent = new HashMap<>();
+
+  private record Series(long first, long last) {}
+
   private final SessionListener agent;
   private int ticksLeft;
 
@@ -44,11 +53,36 @@ final class ReportUrgency {
     this.agent = agent;
   }
 
+  /** Notes which of a job's checkpoints are frequent. Only those may append to open files. */
+  void view(JobView view) {
+    for (RunningCheckpoint running : view.getRunningList()) {
+      long id = running.getCheckpointId();
+      if (running.getAppends()) {
+        frequent.merge(
+            view.getJobId(), new Series(id, id), (old, now) -> new Series(old.first(), id));
+      } else {
+        frequent.remove(view.getJobId());
+      }
+    }
+    if (view.getEnded()) {
+      frequent.remove(view.getJobId());
+    }
+  }
+
+  private boolean canWait(Report report) {
+    if (report instanceof Report.Commit sink) {
+      Series series = frequent.get(sink.commit().getJobId());
+      long id = sink.commit().getCheckpointId();
+      return series != null && series.first() <= id && id <= series.last();
+    }
+    return report.canWait();
+  }
+
   /** Counts new reports, and returns whether any of them must be sent at once. */
   boolean isUrgent(List<Report> reports) {
     boolean urgent = false;
     for (Report report : reports) {
-      urgent |= report.stage().map(this::isUrgent).orElse(!report.canWait());
+      urgent |= report.stage().map(this::isUrgent).orElse(!canWait(report));
     }
     return urgent;
   }

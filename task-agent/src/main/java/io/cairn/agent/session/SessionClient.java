@@ -313,8 +313,9 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
       case FOLLOW -> listener.follow(message.getFollow());
       case VIEW -> {
         outbox.drop(message.getView());
+        urgency.view(message.getView());
         listener.view(message.getView());
-        sendReports();
+        continueSending();
       }
       case CONFIRMED -> {
         for (Report report : outbox.confirmed(message.getConfirmed().getBatch())) {
@@ -322,7 +323,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
             listener.ackConfirmed(ack.ack(), term);
           }
         }
-        sendReports();
+        continueSending();
       }
       case HEARTBEAT_REPLY -> {
         listener.answered();
@@ -419,7 +420,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
 
   @Override
   public void writable(CoordinatorLink link) {
-    sendReports();
+    continueSending();
   }
 
   private void endLink(CoordinatorLink link, String reason) {
@@ -464,8 +465,14 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
   }
 
   private void sendReports() {
+    outbox.markDue();
+    continueSending();
+  }
+
+  /** Sends what is due. Other reports wait, because each batch costs an entry of the Raft log. */
+  private void continueSending() {
     CoordinatorLink session = leader;
-    while (session != null && session.isWritable()) {
+    while (session != null && session.isWritable() && outbox.hasDue()) {
       Optional<ReportOutbox.Batch> batch = outbox.next();
       if (batch.isEmpty()) {
         return;

@@ -16,6 +16,8 @@ import io.cairn.protocol.v1.JobLine;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.Member;
 import io.cairn.protocol.v1.Refused;
+import io.cairn.protocol.v1.RunningCheckpoint;
+import io.cairn.protocol.v1.SinkCommitted;
 import io.cairn.protocol.v1.TaskPhase;
 import io.cairn.protocol.v1.TaskStatusUpdate;
 import io.cairn.protocol.v1.UploadProgress;
@@ -233,6 +235,45 @@ class SessionClientTest {
     assertFalse(urgency.isUrgent(List.of(status(TaskPhase.TASK_PHASE_LOCAL))));
     assertEquals(
         List.of(false, true, false), List.of(urgency.tick(), urgency.tick(), urgency.tick()));
+  }
+
+  @Test
+  void aFrequentCheckpointNeedsOneBatchForItsAcksAndTheCommitsBefore() {
+    session.close();
+    one.lead(3, () -> {});
+    listener.tasksHere = 2;
+    session = begin(() -> 0); // no heartbeat comes in between
+    await(() -> !listener.welcomes.isEmpty());
+    announce(1, true);
+    session.report(commit(1));
+    session.report(ack(2));
+    awaitSessionThread();
+    announce(2, true);
+    session.report(ack(2));
+    await(() -> listener.confirmed.size() == 2);
+    assertEquals(1, one.reports.size());
+    assertEquals(1, one.reports.get(0).getCommitsCount());
+
+    announce(3, false);
+    session.report(commit(3));
+    await(() -> one.reports.size() == 2);
+  }
+
+  private void announce(long checkpoint, boolean frequent) {
+    var running =
+        RunningCheckpoint.newBuilder()
+            .setCheckpointId(checkpoint)
+            .setAcksWanted(true)
+            .setAppends(frequent);
+    JobView view =
+        JobView.newBuilder().setTerm(3).setJobId(1).setAttempt(1).addRunning(running).build();
+    one.send(CoordinatorMessage.newBuilder().setView(view).build());
+    await(() -> listener.views.contains(view));
+  }
+
+  private static Report commit(long checkpoint) {
+    return new Report.Commit(
+        SinkCommitted.newBuilder().setJobId(1).setAttempt(1).setCheckpointId(checkpoint).build());
   }
 
   @Test
