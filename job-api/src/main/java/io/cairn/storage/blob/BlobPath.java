@@ -1,7 +1,5 @@
 package io.cairn.storage.blob;
 
-import java.util.regex.Pattern;
-
 /**
  * Validates the paths in a blob store. A path consists of segments of {@code [A-Za-z0-9._=@+,-]}
  * that are separated by single slashes. No segment may be {@code .} or {@code ..}, and the path has
@@ -15,9 +13,6 @@ public final class BlobPath {
   /** The maximum length of a path in characters. HDFS allows 8,000 including the store's root. */
   public static final int MAX_LENGTH = 1024;
 
-  private static final Pattern ALLOWED =
-      Pattern.compile("[A-Za-z0-9._=@+,-]+(/[A-Za-z0-9._=@+,-]+)*");
-
   private BlobPath() {}
 
   /**
@@ -26,7 +21,7 @@ public final class BlobPath {
    * @throws IllegalArgumentException if it is not
    */
   public static String check(String path) {
-    if (path.length() > MAX_LENGTH || !ALLOWED.matcher(path).matches() || hasDots(path)) {
+    if (path.length() > MAX_LENGTH || !isAllowed(path) || hasDots(path)) {
       throw new IllegalArgumentException(
           "not a path below the root of a blob store: \""
               + path.substring(0, Math.min(path.length(), 100))
@@ -64,6 +59,19 @@ public final class BlobPath {
   /** Joins a directory and a path below it. The directory may be the empty string for the root. */
   public static String join(String directory, String path) {
     return checkDirectory(directory).isEmpty() ? check(path) : check(directory + "/" + path);
+  }
+
+  /** A pattern would be too slow, because each checkpoint checks the paths of all its files. */
+  private static boolean isAllowed(String path) {
+    char last = '/';
+    for (char c : path.toCharArray()) {
+      boolean plain = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z');
+      if (c == '/' ? last == '/' : !plain && "-._=@+,".indexOf(c) < 0) {
+        return false;
+      }
+      last = c;
+    }
+    return last != '/';
   }
 
   private static boolean hasDots(String path) {

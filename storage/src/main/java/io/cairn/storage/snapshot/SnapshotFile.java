@@ -3,6 +3,7 @@ package io.cairn.storage.snapshot;
 import io.cairn.storage.blob.BlobPath;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Identifies one file of a snapshot.
@@ -80,5 +81,22 @@ public record SnapshotFile(String name, UUID writer, long length, int crc32c, bo
   /** Describes the same immutable content under another name. */
   public SnapshotFile renamedTo(String other) {
     return new SnapshotFile(other, contentId(), length, crc32c, immutable);
+  }
+
+  /** Each snapshot looks up all its files several times, and nearly all are the same objects. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return this == other
+        || (other instanceof SnapshotFile file
+            && crc32c == file.crc32c
+            && length == file.length
+            && immutable == file.immutable
+            && name.equals(file.name)
+            && writer.equals(file.writer));
+  }
+
+  @Override
+  public int hashCode() {
+    return name.hashCode() ^ crc32c;
   }
 }

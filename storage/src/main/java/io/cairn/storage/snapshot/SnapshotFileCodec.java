@@ -3,6 +3,7 @@ package io.cairn.storage.snapshot;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.UUID;
 
 /** Serializes a {@link SnapshotFile} as its name, writer, length, CRC32C and immutable flag. */
@@ -15,11 +16,15 @@ final class SnapshotFileCodec {
 
   static void write(SnapshotFile file, DataOutputStream out) throws IOException {
     out.writeUTF(file.name());
-    out.writeLong(file.writer().getMostSignificantBits());
-    out.writeLong(file.writer().getLeastSignificantBits());
-    out.writeLong(file.length());
-    out.writeInt(file.crc32c());
-    out.writeBoolean(file.immutable());
+    // Each call of the stream takes a lock, and a snapshot writes each of its files twice.
+    out.write(
+        ByteBuffer.allocate(MINIMUM_BYTES - Short.BYTES)
+            .putLong(file.writer().getMostSignificantBits())
+            .putLong(file.writer().getLeastSignificantBits())
+            .putLong(file.length())
+            .putInt(file.crc32c())
+            .put((byte) (file.immutable() ? 1 : 0))
+            .array());
   }
 
   static SnapshotFile read(DataInputStream in) throws IOException {

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -63,8 +64,17 @@ record SnapshotIndex(List<StoredFile> files, @Nullable Parent parent) {
     }
   }
 
-  /** A file and its blocks in order. */
-  record StoredFile(SnapshotFile file, List<Block> blocks) {
+  /**
+   * A file and its blocks in order.
+   *
+   * @param segments the distinct segments of the blocks. Each snapshot needs them for every file,
+   *     and a large state has too many blocks to search them that often.
+   */
+  record StoredFile(SnapshotFile file, List<Block> blocks, List<String> segments) {
+    StoredFile(SnapshotFile file, List<Block> blocks) {
+      this(file, blocks, blocks.stream().map(Block::segment).distinct().toList());
+    }
+
     StoredFile {
       blocks = List.copyOf(blocks);
       long sum = blocks.stream().mapToLong(Block::length).sum();
@@ -98,18 +108,9 @@ record SnapshotIndex(List<StoredFile> files, @Nullable Parent parent) {
     return new TreeSet<>(segments);
   }
 
-  /** Returns the segments of some files. Most blocks are in the segment of the block before. */
   static Set<String> segmentsOf(Collection<StoredFile> files) {
     Set<String> segments = new HashSet<>();
-    String last = "";
-    for (StoredFile file : files) {
-      for (Block block : file.blocks()) {
-        if (!block.segment().equals(last)) {
-          last = block.segment();
-          segments.add(last);
-        }
-      }
-    }
+    files.forEach(file -> segments.addAll(file.segments()));
     return segments;
   }
 
@@ -134,7 +135,7 @@ record SnapshotIndex(List<StoredFile> files, @Nullable Parent parent) {
     long inherited = 0;
     long own = 0;
     for (StoredFile stored : files) {
-      if (stored.equals(offered.get(stored.file().name()))) {
+      if (Objects.equals(stored, offered.get(stored.file().name()))) {
         names.add(stored.file().name());
         inherited += stored.blocks().size();
       } else {

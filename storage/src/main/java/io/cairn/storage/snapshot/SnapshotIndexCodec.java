@@ -69,7 +69,7 @@ final class SnapshotIndexCodec {
     TreeSet<String> table = new TreeSet<>();
     for (SnapshotIndex.StoredFile stored : index.files()) {
       if (!inherited.contains(stored.file().name())) {
-        stored.blocks().forEach(block -> table.add(block.segment()));
+        table.addAll(stored.segments());
       }
     }
     List<String> segments = List.copyOf(table);

@@ -100,7 +100,7 @@ public final class AckRunCodec {
 
   private static List<Ack> acks(AckRun run) throws IOException {
     int count = checkedCount(run);
-    List<SegmentPath> paths = run.getPathsList().stream().map(SegmentPath::new).toList();
+    List<SegmentPath> paths = run.getPathsList().stream().map(RecentPaths::of).toList();
     List<Optional<SegmentPath>> segments = new ArrayList<>(List.of(Optional.empty()));
     paths.forEach(path -> segments.add(Optional.of(path)));
     List<List<SegmentPath>> lists = new ArrayList<>();

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TypeFormats {
   private static final ValueFormat.Texts PATHS =
-      new ValueFormat.Texts(path -> ((SegmentPath) path).bytes(), SegmentPath::new);
+      new ValueFormat.Texts(path -> ((SegmentPath) path).bytes(), RecentPaths::of);
 
   private TypeFormats() {}
 

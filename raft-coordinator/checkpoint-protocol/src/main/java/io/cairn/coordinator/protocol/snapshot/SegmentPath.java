@@ -30,6 +30,9 @@ public final class SegmentPath implements Comparable<SegmentPath>, Hashed {
   private final byte[] bytes;
   private final long textHash;
 
+  /** The eight characters after the directory, which decide nearly every comparison. */
+  private final long head;
+
   /** Checks the syntax. */
   public SegmentPath(String value) {
     if (value.length() > MAX_LENGTH || !SYNTAX.matcher(value).matches()) {
@@ -39,6 +42,11 @@ public final class SegmentPath implements Comparable<SegmentPath>, Hashed {
     this.value = value;
     this.bytes = value.getBytes(StandardCharsets.US_ASCII);
     this.textHash = Hash64.textHash(value);
+    long characters = 0;
+    for (int from = value.indexOf('/') + 1, at = from; at < from + Long.BYTES; at++) {
+      characters = (characters << Byte.SIZE) | (at < bytes.length ? bytes[at] : 0);
+    }
+    this.head = characters;
   }
 
   /** Returns the prefix of all segments that were written for this checkpoint in this attempt. */
@@ -76,7 +84,10 @@ public final class SegmentPath implements Comparable<SegmentPath>, Hashed {
 
   @Override
   public int compareTo(SegmentPath other) {
-    return value.compareTo(other.value);
+    if (head != other.head) {
+      return Long.compare(head, other.head);
+    }
+    return equals(other) ? 0 : value.compareTo(other.value);
   }
 
   @Override
