@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileSystem;
@@ -42,6 +43,9 @@ record Store(
           "dfs.client-write-packet-size", "262144",
           "fs.s3a.performance.flags", "create,delete,mkdir",
           "fs.s3a.input.stream.type", "classic");
+
+  /** The NameNode counts each call again as "Overall", and a failed one under its exception. */
+  private static final Pattern CALLS = Pattern.compile("(?!Overall)\\w+(?<!Exception)NumOps");
 
   /** The calls that DataNodes make whether or not a client is working. */
   private static final List<String> ROUTINE =
@@ -109,7 +113,7 @@ record Store(
     try (InputStream in = URI.create("http://" + nameNode + query).toURL().openStream()) {
       JsonNode counters = new ObjectMapper().readTree(in).required("beans").required(0);
       return counters.properties().stream()
-          .filter(one -> one.getKey().endsWith("NumOps") && !ROUTINE.contains(one.getKey()))
+          .filter(one -> CALLS.matcher(one.getKey()).matches() && !ROUTINE.contains(one.getKey()))
           .mapToLong(one -> one.getValue().asLong())
           .sum();
     }
