@@ -26,6 +26,7 @@ public final class Probe {
 
   private final String name;
   private final ProbeHistory history;
+  private final Prober.Question question;
   private final Prober prober;
 
   /** Describes a test that takes too long. */
@@ -46,6 +47,7 @@ public final class Probe {
     this.silence = silence;
     this.toleratedMillis = toleratedMillis;
     this.history = history;
+    this.question = question;
     this.prober = new Prober(() -> noted(question.ask()), history);
   }
 
@@ -85,6 +87,11 @@ public final class Probe {
   /** Returns whether the test has ever passed in this process. */
   boolean hasPassed() {
     return passed;
+  }
+
+  /** Returns the id that the last test has read from a store's owner file, or an empty string. */
+  public String owner() {
+    return question instanceof StoreQuestion ofStore ? ofStore.owner() : "";
   }
 
   /** Returns what the recent tests have shown. */

@@ -66,6 +66,11 @@ final class StoreQuestion implements Prober.Question {
     return failure;
   }
 
+  /** See {@link OwnerProbe#owner}. Any thread may call this. */
+  String owner() {
+    return owner.owner();
+  }
+
   private void write() throws IOException {
     if (nanoClock.getAsLong() - coldAtNanos >= 0) {
       warmsUp.run();

@@ -159,7 +159,7 @@ final class Coordinator implements AutoCloseable {
     components.push(answers::shutdownNow);
     PeerClient peers = new PeerClient(answers, tls, AdminAccess.of(config.security()));
     components.push(new MembershipWatch(cluster, membership, peers, bootstrap, removed).start());
-    components.push(new StoreWatch(replica, leader, claim, peers).start());
+    components.push(new StoreWatch(replica, leader, claim, admin.probes().store(), peers).start());
     var agents = new SicknessWatch.Agents(progress.health(), liveness);
     components.push(
         new SicknessWatch(cluster, admin.probes(), peers, history, faults, agents)

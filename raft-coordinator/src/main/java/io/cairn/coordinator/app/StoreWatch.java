@@ -1,6 +1,7 @@
 package io.cairn.coordinator.app;
 
 import io.cairn.admin.answer.ReplicaInfo;
+import io.cairn.coordinator.alarm.Probe;
 import io.cairn.coordinator.cluster.PeerClient;
 import io.cairn.coordinator.leader.store.StoreClaim;
 import io.cairn.coordinator.leader.store.StoreFit;
@@ -39,16 +40,22 @@ final class StoreWatch {
   private final JraftReplicatedState replica;
   private final SuspendableLeader leader;
   private final StoreClaim claim;
+  private final Probe probe;
   private final PeerClient peers;
   private long lookedNanos = System.nanoTime() - CALM_NANOS;
   private volatile boolean wasRight;
   private long noSuccessorNanos = System.nanoTime();
 
   StoreWatch(
-      JraftReplicatedState replica, SuspendableLeader leader, StoreClaim claim, PeerClient peers) {
+      JraftReplicatedState replica,
+      SuspendableLeader leader,
+      StoreClaim claim,
+      Probe probe,
+      PeerClient peers) {
     this.replica = replica;
     this.leader = leader;
     this.claim = claim;
+    this.probe = probe;
     this.peers = peers;
   }
 
@@ -65,6 +72,9 @@ final class StoreWatch {
   }
 
   private void look() {
+    if (claim.isConfirmedBy(probe.owner())) {
+      return; // The probe reads the same file, and each request is a load on the store.
+    }
     StoreFit before = claim.fit();
     boolean hasVerdict = before.kind() == StoreFit.Kind.RIGHT || before.problem() != null;
     if (hasVerdict && System.nanoTime() - lookedNanos < CALM_NANOS) {

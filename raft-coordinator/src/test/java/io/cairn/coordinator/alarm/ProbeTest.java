@@ -99,8 +99,10 @@ class ProbeTest {
     }
     Probe probe = Probe.ofStore(store, ClusterState::empty, nanos::get);
     probe.ask();
+    assertEquals(StoreOwner.read(store), probe.owner());
     store.delete(StoreOwner.PATH);
     probe.ask();
+    assertEquals("", probe.owner());
     pass(2);
     probe.ask();
     assertEquals(new ReplicaInfo.Trouble(2_000, "its file _owner is gone"), probe.trouble());

@@ -77,7 +77,7 @@ public final class BlobOwnership {
    * expires.
    */
   void checkEarly(ClusterState state) throws IOException {
-    check(state.clusterId(), state, remembered.dividedBy(3));
+    check(state.clusterId(), state, remembered.dividedBy(2));
   }
 
   /**

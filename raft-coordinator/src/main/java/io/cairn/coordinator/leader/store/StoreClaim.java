@@ -51,7 +51,7 @@ public final class StoreClaim {
   private final String root;
   private final Path file;
   private final LongSupplier nanoClock;
-  private String remembered;
+  private volatile String remembered;
   private boolean caughtUp;
   private volatile StoreFit fit;
   private volatile @Nullable Long ownedSinceNanos;
@@ -91,6 +91,13 @@ public final class StoreClaim {
   /** Returns the result of the last look that reached the store. */
   public StoreFit fit() {
     return fit;
+  }
+
+  /** Returns whether a look that found this owner would change nothing. */
+  public boolean isConfirmedBy(String owner) {
+    return fit.kind() == Kind.RIGHT
+        && remembered.equals(root)
+        && owner.equals(replica.state().clusterId());
   }
 
   /** Returns whether an agent that finds no owner file must be using another store. */
