@@ -151,8 +151,11 @@ public final class CommitCommand implements Callable<Integer> {
   }
 
   private double median(Setup setup, ToDoubleFunction<Result> figure) {
-    return Contender.median(
-        results.getOrDefault(setup, List.of()).stream().map(figure::applyAsDouble).toList());
+    return Contender.median(rounds(setup, figure));
+  }
+
+  private List<Double> rounds(Setup setup, ToDoubleFunction<Result> figure) {
+    return results.getOrDefault(setup, List.of()).stream().map(figure::applyAsDouble).toList();
   }
 
   private double ratio(Setup one, Setup other, ToDoubleFunction<Result> figure) {
@@ -171,7 +174,9 @@ public final class CommitCommand implements Callable<Integer> {
       String name = engine.name().toLowerCase(Locale.ROOT) + size;
       report.metric(name + "IntervalMs", best.intervalMillis(), null);
       report.metric(name + "P50Ms", median(best, Result::medianMillis), null);
+      report.range(name + "P50Ms", rounds(best, Result::medianMillis));
       report.metric(name + "P99Ms", median(best, Result::p99Millis), null);
+      report.range(name + "P99Ms", rounds(best, Result::p99Millis));
     }
     if (!engines.contains(Engine.CAIRN)) {
       return;

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +54,14 @@ public final class BenchReport {
     metrics.put(key, value);
     if (target != null) {
       targets.put(key, target);
+    }
+  }
+
+  /** Adds the lowest and the highest value of a metric, if it was measured in several rounds. */
+  public void range(String key, List<Double> rounds) {
+    if (rounds.size() > 1) {
+      metrics.put(key + "Lowest", Collections.min(rounds));
+      metrics.put(key + "Highest", Collections.max(rounds));
     }
   }
 

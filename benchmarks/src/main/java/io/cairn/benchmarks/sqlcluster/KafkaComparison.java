@@ -7,6 +7,7 @@ import io.cairn.benchmarks.sqlcluster.KafkaRun.Result;
 import io.cairn.process.launch.Launch;
 import io.cairn.servers.KafkaServer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,10 +16,10 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
@@ -77,33 +78,43 @@ final class KafkaComparison {
     CAIRN
   }
 
-  /** Measures the queries, or the usual ones if the list is empty. */
-  void measure(
-      List<Integer> chosen, @Nullable Long events, long perSecond, Path work, BenchReport report)
+  /** Measures the requested queries, or the usual ones. Each round runs all of them. */
+  void measure(SqlComparison.Request request, long perSecond, Path work, BenchReport report)
       throws Exception {
-
     report.setting("memory", MEMORY);
-
-    List<Map<Engine, Result>> all = new ArrayList<>();
-    try (KafkaServer broker = KafkaServer.start(work)) {
-      System.out.println(HEADER);
-      for (int query : chosen.isEmpty() ? USUAL_QUERIES : chosen) {
-        long count = events != null ? events : USUAL_EVENTS;
-        Map<Engine, Result> results = new EnumMap<>(Engine.class);
-        for (Engine engine : engines()) {
-          try (EventTopic topic =
-              new EventTopic(broker.address(), "q" + query + "-" + engine, perSecond)) {
-            topic.fillTo(count);
-            Result result = run(engine, script(query, topic, work), topic, work);
-            results.put(engine, result);
-            System.out.println(line(query, engine, result));
-          }
+    report.setting("rounds", request.rounds());
+    List<Integer> queries = request.queries().isEmpty() ? USUAL_QUERIES : request.queries();
+    long events = Objects.requireNonNullElse(request.events(), USUAL_EVENTS);
+    List<List<Map<Engine, Result>>> rounds = new ArrayList<>();
+    System.out.println(HEADER);
+    for (int round = 1; round <= request.rounds(); round++) {
+      List<Map<Engine, Result>> ofRound = new ArrayList<>();
+      Path directory = Files.createDirectory(work.resolve("round-" + round));
+      try (KafkaServer broker = KafkaServer.start(directory)) {
+        for (int query : queries) {
+          Map<Engine, Result> results = takeTurns(query, events, perSecond, broker, directory);
+          report.detail("q" + query + (round == 1 ? "" : "InRound" + round), results);
+          ofRound.add(results);
         }
-        report.detail("q" + query, results);
-        all.add(results);
+      }
+      rounds.add(ofRound);
+    }
+    summarize(rounds, report);
+  }
+
+  private Map<Engine, Result> takeTurns(
+      int query, long events, long perSecond, KafkaServer broker, Path work) throws Exception {
+    Map<Engine, Result> results = new EnumMap<>(Engine.class);
+    for (Engine engine : engines()) {
+      try (EventTopic topic =
+          new EventTopic(broker.address(), "q" + query + "-" + engine, perSecond)) {
+        topic.fillTo(events);
+        Result result = run(engine, script(query, topic, work), topic, work);
+        results.put(engine, result);
+        System.out.println(line(query, engine, result));
       }
     }
-    summarize(all, report);
+    return results;
   }
 
   private List<Engine> engines() {
@@ -150,13 +161,16 @@ final class KafkaComparison {
         run.latencyMillis());
   }
 
-  private void summarize(List<Map<Engine, Result>> all, BenchReport report) {
+  private void summarize(List<List<Map<Engine, Result>>> rounds, BenchReport report) {
     if (!engines().contains(Engine.CAIRN)) {
       return;
     }
     if (engines().contains(Engine.HASHMAP)) {
-      report.metric("speedOverHASHMAP", overFlink(all), Target.atLeast(1));
+      List<Double> ratios = rounds.stream().map(KafkaComparison::overFlink).toList();
+      report.metric("speedOverHASHMAP", Contender.median(ratios), Target.atLeast(1));
+      report.range("speedOverHASHMAP", ratios);
     }
+    List<Map<Engine, Result>> all = rounds.stream().flatMap(List::stream).toList();
     for (Engine engine : engines()) {
       summarizePauses(engine, all.stream().map(results -> results.get(engine)).toList(), report);
     }

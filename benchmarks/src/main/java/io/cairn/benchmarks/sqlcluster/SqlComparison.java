@@ -100,7 +100,7 @@ public final class SqlComparison {
             "--cluster has no --large, --older, --only or -D; leave those out");
       }
       long perSecond = Objects.requireNonNullElse(request.perSecond(), PER_SECOND_IN_KAFKA);
-      cluster.measure(request.queries(), request.events(), perSecond, work, report);
+      cluster.measure(request, perSecond, work, report);
       return;
     }
     if (older != null) {

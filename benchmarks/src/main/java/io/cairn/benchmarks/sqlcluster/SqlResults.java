@@ -9,6 +9,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +72,7 @@ final class SqlResults {
       add(report, "copiesOverTunedRocksDb", null, Setup.CAIRN_COPIES, Setup.FLINK_TUNED);
       add(report, "heapOverFlinksHeap", Target.atLeast(0.95), Setup.CAIRN_HEAP, Setup.FLINK_HEAP);
       add(report, "heapOverCopies", null, Setup.CAIRN_HEAP, Setup.CAIRN_COPIES);
+      add(report, "copiesOverOlder", Target.atLeast(0.95), Setup.CAIRN_COPIES, Setup.OLDER_COPIES);
       add(report, "olderCopiesOverRocksDb", null, Setup.OLDER_COPIES, Setup.FLINK_ROCKSDB);
       add(report, "olderCopiesOverTunedRocksDb", null, Setup.OLDER_COPIES, Setup.FLINK_TUNED);
       add(report, "olderHeapOverFlinksHeap", null, Setup.OLDER_HEAP, Setup.FLINK_HEAP);
@@ -90,7 +94,15 @@ final class SqlResults {
     double ratio = ratio(own, peers);
     if (!Double.isNaN(ratio)) {
       report.metric(name, ratio, target);
+      report.range(name, ratioInEachRound(own, peers));
     }
+  }
+
+  List<Double> ratioInEachRound(Setup own, Setup... peers) {
+    int rounds = queries.get(queries.firstKey()).getOrDefault(own, List.of()).size();
+    return IntStream.range(0, rounds)
+        .mapToObj(round -> ratio(runs -> runs.subList(round, round + 1), own, peers))
+        .toList();
   }
 
   /**
@@ -98,18 +110,22 @@ final class SqlResults {
    * NaN if one of them has not run.
    */
   double ratio(Setup own, Setup... peers) {
+    return ratio(UnaryOperator.identity(), own, peers);
+  }
+
+  private double ratio(UnaryOperator<List<SqlRun>> counted, Setup own, Setup... peers) {
     double logarithms = 0;
     for (Map<Setup, List<SqlRun>> runs : queries.values()) {
-      double best = Stream.of(peers).mapToDouble(peer -> speed(runs, peer)).max().orElseThrow();
-      logarithms += Math.log(speed(runs, own) / best);
+      ToDoubleFunction<Setup> speed = setup -> speed(runs.get(setup), counted);
+      double best = Stream.of(peers).mapToDouble(speed).max().orElseThrow();
+      logarithms += Math.log(speed.applyAsDouble(own) / best);
     }
     return Math.exp(logarithms / queries.size());
   }
 
-  private static double speed(Map<Setup, List<SqlRun>> runs, Setup setup) {
-    List<SqlRun> own = runs.get(setup);
-    return own == null
+  private static double speed(@Nullable List<SqlRun> runs, UnaryOperator<List<SqlRun>> counted) {
+    return runs == null
         ? Double.NaN
-        : Contender.median(own.stream().map(SqlRun::perSecond).toList());
+        : Contender.median(counted.apply(runs).stream().map(SqlRun::perSecond).toList());
   }
 }

@@ -38,6 +38,19 @@ final class SqlResultsTest {
   }
 
   @Test
+  void eachRoundComparesOnlyItsOwnRuns() {
+    results.add(4, Map.of(Setup.CAIRN_HEAP, rounds(100, 400), Setup.FLINK_HEAP, rounds(200, 200)));
+    List<Double> ratios = results.ratioInEachRound(Setup.CAIRN_HEAP, Setup.FLINK_HEAP);
+    assertEquals(2, ratios.size());
+    assertEquals(2, ratios.get(0), 1e-9);
+    assertEquals(0.5, ratios.get(1), 1e-9);
+  }
+
+  private static List<SqlRun> rounds(long... millis) {
+    return LongStream.of(millis).mapToObj(one -> ran(one, "").get(0)).toList();
+  }
+
+  @Test
   void refusesResultsThatDifferInTheirChecksum() {
     assertThrows(
         IllegalStateException.class,
