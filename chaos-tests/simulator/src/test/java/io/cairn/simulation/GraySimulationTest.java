@@ -77,6 +77,12 @@ class GraySimulationTest {
   }
 
   @Test
+  void aLuckyCheckpointOnAFlakyStoreDoesNotCloseTheWayBack() throws InterruptedException {
+    Simulate.Summary summary = Simulate.seeds(34_524, 1, Often.HEALING);
+    assertNull(summary.failed(), () -> Simulate.describe(summary.failed(), " --only healing"));
+  }
+
+  @Test
   void anEvictionWithoutABetterPlace() throws Exception {
     planted.mustBeFound(
         Walk.HEALING,

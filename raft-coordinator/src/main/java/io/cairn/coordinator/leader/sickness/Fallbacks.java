@@ -2,6 +2,7 @@ package io.cairn.coordinator.leader.sickness;
 
 import io.cairn.coordinator.leader.plan.Diagnosis;
 import io.cairn.coordinator.leader.plan.LeaderView;
+import io.cairn.coordinator.protocol.AbortReason;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.sickness.Finding;
@@ -40,6 +41,9 @@ final class Fallbacks {
 
   /** These are the eviction, and two failures of the job's code. */
   private static final int FAILURES = 3;
+
+  /** So many checkpoints show whether a job gets past a trouble that comes and goes. */
+  private static final int RECENT_CHECKPOINTS = 5;
 
   /** A job tries a futile agent again after this time, which doubles with each vain try. */
   private static final long FUTILE_MILLIS = 300_000;
@@ -103,12 +107,30 @@ final class Fallbacks {
               : old == null && newest.attempt().equals(lastEvicted(job, id));
       Set<Symptom> despite =
           ranThere ? troubles(view, id, age(view, newest) + AFTER_TROUBLE_MILLIS) : Set.of();
-      if (!despite.isEmpty()) {
+      boolean lucky = old != null && !old.agent().equals(id) && recentFailures(job) > 0;
+      if (!despite.isEmpty() && !lucky) {
         Map<AgentId, Futile> futile = old == null ? triedInVain(view, job, id) : old.futile();
         futile.remove(id);
         rows.put(job.id(), new Row(id, newest.attempt(), despite, futile));
       }
     }
+  }
+
+  /** Returns how many of the last few checkpoints have failed in the job's live attempt. */
+  private static int recentFailures(JobState job) {
+    int failures = 0;
+    int left = RECENT_CHECKPOINTS;
+    for (CheckpointState checkpoint : job.checkpoints().all().descendingValues()) {
+      if (checkpoint.status().isUnfinished()) {
+        continue;
+      }
+      if (left-- == 0 || !job.isLiveAttempt(checkpoint.attempt())) {
+        break;
+      }
+      AbortReason abort = checkpoint.abort();
+      failures += abort != null && abort.isFailure() ? 1 : 0;
+    }
+    return failures;
   }
 
   /** Returns how the reason for an eviction from a sick agent begins. */
@@ -184,7 +206,7 @@ final class Fallbacks {
   /** If the job had got past the lasting trouble of a probe, that agent would be the way back. */
   private static boolean stops(Finding finding, JobState job) {
     return finding.symptom().isProbed()
-        ? finding.grade() != Finding.Grade.DOUBTFUL
+        ? finding.grade() != Finding.Grade.DOUBTFUL || recentFailures(job) == RECENT_CHECKPOINTS
         : finding.symptom() == Symptom.SNAPSHOTS && finding.job() == job.id().value();
   }
 
