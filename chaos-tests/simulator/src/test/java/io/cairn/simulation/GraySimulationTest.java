@@ -76,9 +76,14 @@ class GraySimulationTest {
     assertNull(summary.failed(), () -> Simulate.describe(summary.failed(), " --only healing"));
   }
 
-  @Test
-  void aLuckyCheckpointOnAFlakyStoreDoesNotCloseTheWayBack() throws InterruptedException {
-    Simulate.Summary summary = Simulate.seeds(34_524, 1, Often.HEALING);
+  /**
+   * In the first seed, one checkpoint gets through a flaky store. In the second, the job has
+   * completed none on the slow agent, and its uploads hang on the next.
+   */
+  @ParameterizedTest
+  @ValueSource(longs = {34_524, 40_766})
+  void aJobGoesBackToASlowAgentIfTheNextIsWorse(long seed) throws InterruptedException {
+    Simulate.Summary summary = Simulate.seeds(seed, 1, Often.HEALING);
     assertNull(summary.failed(), () -> Simulate.describe(summary.failed(), " --only healing"));
   }
 

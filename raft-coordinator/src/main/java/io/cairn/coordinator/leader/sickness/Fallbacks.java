@@ -29,8 +29,9 @@ import org.jspecify.annotations.Nullable;
  * Keeps the way back from an eviction. No probe shows that a job's code fails on an idle agent, or
  * that its uploads hang there, and the next agent may fall sick too. So a job that still completed
  * checkpoints on its sick agent may return to it, whenever it completes none on the next. The way
- * stays open for as long as that agent has the same troubles. A new leader finds the way in the
- * job's history of failures. Only the leader's thread may use this class.
+ * stays open for as long as that agent has the same troubles. A job whose uploads have hung since
+ * its eviction has nothing to lose, and may return without that proof. A new leader finds the way
+ * in the job's history of failures. Only the leader's thread may use this class.
  */
 final class Fallbacks {
   /** A checkpoint that ends sooner after the start of a trouble may never have met it. */
@@ -67,7 +68,7 @@ final class Fallbacks {
 
   /** Returns {@link Diagnosis#fallbacks}. */
   Map<JobId, Diagnosis.Fallback> update(LeaderView view, Map<AgentId, List<Finding>> findings) {
-    findings.keySet().forEach(id -> noteProgress(view, id));
+    findings.keySet().forEach(id -> noteProgress(view, id, findings));
     rows.entrySet().removeIf(row -> !holds(view, row.getKey(), row.getValue()));
     Map<JobId, Diagnosis.Fallback> fallbacks = new HashMap<>();
     rows.forEach(
@@ -89,7 +90,7 @@ final class Fallbacks {
     return fallbacks;
   }
 
-  private void noteProgress(LeaderView view, AgentId id) {
+  private void noteProgress(LeaderView view, AgentId id, Map<AgentId, List<Finding>> findings) {
     AgentState agent = view.state().agent(id);
     if (agent == null || troubles(view, id, 0).isEmpty()) {
       return;
@@ -107,6 +108,9 @@ final class Fallbacks {
               : old == null && newest.attempt().equals(lastEvicted(job, id));
       Set<Symptom> despite =
           ranThere ? troubles(view, id, age(view, newest) + AFTER_TROUBLE_MILLIS) : Set.of();
+      if (old == null && despite.isEmpty() && hangsSinceEviction(job, newest, id, findings)) {
+        despite = troubles(view, id, 0);
+      }
       boolean lucky = old != null && !old.agent().equals(id) && recentFailures(job) > 0;
       if (!despite.isEmpty() && !lucky) {
         Map<AgentId, Futile> futile = old == null ? triedInVain(view, job, id) : old.futile();
@@ -114,6 +118,16 @@ final class Fallbacks {
         rows.put(job.id(), new Row(id, newest.attempt(), despite, futile));
       }
     }
+  }
+
+  private static boolean hangsSinceEviction(
+      JobState job, CheckpointState newest, AgentId left, Map<AgentId, List<Finding>> findings) {
+    Attempt evicted = lastEvicted(job, left);
+    return evicted != null
+        && newest.attempt().compareTo(evicted) <= 0
+        && Slots.of(job).stream()
+            .flatMap(place -> findings.getOrDefault(place.agent(), List.of()).stream())
+            .anyMatch(finding -> finding.symptom() == Symptom.SNAPSHOTS && stops(finding, job));
   }
 
   /** Returns how many of the last few checkpoints have failed in the job's live attempt. */
