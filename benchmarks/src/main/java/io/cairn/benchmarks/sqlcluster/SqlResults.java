@@ -99,7 +99,7 @@ final class SqlResults {
   }
 
   List<Double> ratioInEachRound(Setup own, Setup... peers) {
-    int rounds = queries.get(queries.firstKey()).getOrDefault(own, List.of()).size();
+    int rounds = queries.values().iterator().next().getOrDefault(own, List.of()).size();
     return IntStream.range(0, rounds)
         .mapToObj(round -> ratio(runs -> runs.subList(round, round + 1), own, peers))
         .toList();

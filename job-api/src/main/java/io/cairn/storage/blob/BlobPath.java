@@ -64,7 +64,8 @@ public final class BlobPath {
   /** A pattern would be too slow, because each checkpoint checks the paths of all its files. */
   private static boolean isAllowed(String path) {
     char last = '/';
-    for (char c : path.toCharArray()) {
+    for (int i = 0; i < path.length(); i++) {
+      char c = path.charAt(i);
       boolean plain = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z');
       if (c == '/' ? last == '/' : !plain && "-._=@+,".indexOf(c) < 0) {
         return false;

@@ -82,8 +82,8 @@ public final class Suspects {
         .forEach(suspect -> exhaustions.merge(suspect.job(), 1, Integer::sum));
   }
 
-  private boolean isMoreSuspect(JobId job, JobId other) {
-    return exhaustions.getOrDefault(job, 0) > exhaustions.getOrDefault(other, 0);
+  private boolean isMoreSuspect(JobId first, JobId second) {
+    return exhaustions.getOrDefault(first, 0) > exhaustions.getOrDefault(second, 0);
   }
 
   private static boolean isExhaustion(AgentKills.Recent recent) {
