@@ -51,8 +51,7 @@ class GraySimulationTest {
   @ParameterizedTest
   @ValueSource(longs = {7_647, 10_046, 10_124})
   void aNewLeaderDoesNoHarmByWhatItHasNotSeen(long seed) throws InterruptedException {
-    Simulate.Summary summary = Simulate.seeds(seed, 1, Often.HEALING);
-    assertNull(summary.failed(), () -> Simulate.describe(summary.failed(), " --only healing"));
+    assertHealingDoesNoHarm(seed);
   }
 
   /**
@@ -61,8 +60,7 @@ class GraySimulationTest {
   @ParameterizedTest
   @ValueSource(longs = {11_342, 11_400, 11_811, 13_319})
   void aJobAvoidsAnAgentOnWhichItWouldFail(long seed) throws InterruptedException {
-    Simulate.Summary summary = Simulate.seeds(seed, 1, Often.HEALING);
-    assertNull(summary.failed(), () -> Simulate.describe(summary.failed(), " --only healing"));
+    assertHealingDoesNoHarm(seed);
   }
 
   /**
@@ -72,8 +70,7 @@ class GraySimulationTest {
   @ParameterizedTest
   @ValueSource(longs = {14_136, 14_342, 16_273})
   void aSoundJobGetsPastALeakBesideASickAgent(long seed) throws InterruptedException {
-    Simulate.Summary summary = Simulate.seeds(seed, 1, Often.HEALING);
-    assertNull(summary.failed(), () -> Simulate.describe(summary.failed(), " --only healing"));
+    assertHealingDoesNoHarm(seed);
   }
 
   /**
@@ -83,6 +80,10 @@ class GraySimulationTest {
   @ParameterizedTest
   @ValueSource(longs = {34_524, 40_766})
   void aJobGoesBackToASlowAgentIfTheNextIsWorse(long seed) throws InterruptedException {
+    assertHealingDoesNoHarm(seed);
+  }
+
+  private static void assertHealingDoesNoHarm(long seed) throws InterruptedException {
     Simulate.Summary summary = Simulate.seeds(seed, 1, Often.HEALING);
     assertNull(summary.failed(), () -> Simulate.describe(summary.failed(), " --only healing"));
   }
