@@ -379,6 +379,11 @@ final class HadoopBlobStore implements AppendingStore {
 
     @Override
     public InputStream stream(long from) throws IOException {
+      if (file.getName().contains(AppendingStore.MARK)) {
+        // During an append, the DataNodes tell different lengths. If the file were opened again,
+        // it could therefore end before the length that the caller knows.
+        return new PositionedStream(this, from);
+      }
       FSDataInputStream own = fileSystem.open(file);
       try {
         own.seek(from);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,11 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.hdfs.DFSTestUtil;
 import org.apache.hadoop.hdfs.MiniDFSCluster;
+import org.apache.hadoop.hdfs.protocol.ExtendedBlock;
+import org.apache.hadoop.hdfs.server.datanode.DataNodeTestUtils;
+import org.apache.hadoop.hdfs.server.datanode.ReplicaInPipeline;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,6 +81,36 @@ class OpenFilesIT {
       for (int units = 1; units <= 10; units++) {
         append(out, units - 1, units);
         assertHas(reader, units);
+      }
+    }
+  }
+
+  /**
+   * The last DataNode of a pipeline shows an append before the others do, and each reader asks a
+   * random one for the length. A slow DataNode makes that moment last for seconds.
+   */
+  @Test
+  void aStreamHasTheLengthOfItsFileWhileTheDataNodesDisagree() throws IOException {
+    try (BlobStore store = open(Map.of());
+        OpenFile out = AppendingStore.createOpen(store, "a.open").orElseThrow()) {
+      append(out, 0, 2);
+      ExtendedBlock block =
+          DFSTestUtil.getFirstBlock(hdfs.servers().getFileSystem(), new Path(root, "a.open"));
+      List<ReplicaInPipeline> replicas =
+          hdfs.servers().getDataNodes().stream()
+              .map(
+                  node ->
+                      (ReplicaInPipeline)
+                          DataNodeTestUtils.fetchReplicaInfo(
+                              node, block.getBlockPoolId(), block.getBlockId()))
+              .toList();
+      try (BlobInput in = store.open("a.open")) {
+        replicas.forEach(replica -> replica.setBytesAcked(UNIT));
+        try (InputStream stream = in.stream(8)) {
+          assertArrayEquals(Arrays.copyOfRange(content, 8, 2 * UNIT), stream.readAllBytes());
+        } finally {
+          replicas.forEach(replica -> replica.setBytesAcked(2 * UNIT));
+        }
       }
     }
   }
