@@ -2,6 +2,7 @@ package io.cairn.chaos.nemesis;
 
 import io.cairn.admin.AdminException;
 import io.cairn.cli.hdfs.HdfsPair;
+import io.cairn.storage.blob.AppendingStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,8 +110,11 @@ enum HdfsFaults implements Nemesis {
         if (recovers) {
           return single.isEmpty();
         }
-        if (!single.isEmpty()) {
+        if (!single.stream().allMatch(file -> file.contains(AppendingStore.MARK))) {
           throw new AssertionError("these files have a single replica: " + single);
+        }
+        if (!single.isEmpty()) {
+          return false; // A restarted DataNode has dropped its outdated replica of an open file.
         }
         return subject.isEmpty()
             || cluster.admin().health().alarms().stream()

@@ -2,6 +2,7 @@ package io.cairn.cli.hdfs;
 
 import io.cairn.process.FreePorts;
 import io.cairn.process.launch.ChildProcess;
+import io.cairn.storage.blob.AppendingStore;
 import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -233,7 +234,10 @@ public final class HdfsPair implements HdfsProcesses {
     return open;
   }
 
-  /** Returns the closed files that have a block on fewer than two disks. */
+  /**
+   * Returns the closed files that have a block on fewer than two disks. A file that was synced
+   * while it was open also counts the unfinished replica of a DataNode that has left its pipeline.
+   */
   public List<String> singleReplicas() throws IOException {
     List<String> single = new ArrayList<>();
     try (DistributedFileSystem files = connect()) {
@@ -253,7 +257,7 @@ public final class HdfsPair implements HdfsProcesses {
           search(files, each.getPath(), single);
         } else if (!each.getLocatedBlocks().isUnderConstruction()
             && each.getLocatedBlocks().getLocatedBlocks().stream()
-                .anyMatch(block -> disksWith(block.getBlock()) < 2)
+                .anyMatch(block -> disksWith(each, block.getBlock()) < 2)
             && files.exists(each.getPath())) {
           single.add(each.getPath().toString());
         }
@@ -264,14 +268,18 @@ public final class HdfsPair implements HdfsProcesses {
   }
 
   /** Looks at the disks, because the NameNode hears of a replica only after a delay. */
-  private long disksWith(ExtendedBlock block) {
-    String below = "dfs/data/current/" + block.getBlockPoolId() + "/current/finalized";
+  private long disksWith(LocatedFileStatus file, ExtendedBlock block) {
+    boolean synced = file.getPath().getName().contains(AppendingStore.MARK);
+    String below = "dfs/data/current/" + block.getBlockPoolId() + "/current";
     return DATANODES.stream()
         .map(server -> directory.resolve(server).resolve(below).toFile())
         .filter(
-            root ->
-                new File(DatanodeUtil.idToBlockDir(root, block.getBlockId()), block.getBlockName())
-                    .exists())
+            pool -> {
+              File finished =
+                  DatanodeUtil.idToBlockDir(new File(pool, "finalized"), block.getBlockId());
+              return new File(finished, block.getBlockName()).exists()
+                  || (synced && new File(pool, "rbw/" + block.getBlockName()).exists());
+            })
         .count();
   }
 
