@@ -13,6 +13,7 @@ import io.cairn.process.failpoint.Failpoint;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -323,6 +324,32 @@ class DashboardIT {
     }
     browser.go("#/");
     browser.awaitText("Nothing.");
+  }
+
+  @Test
+  @Tag("full")
+  void frequentCheckpointsTakeTheWholeWidthOfTheirChart() throws Exception {
+    long interval = run.job().client().settings().numbers().get("intervalMillis");
+    run.job().set("intervalMillis", 20);
+    try {
+      browser.go(job());
+      browser.await(
+          () -> {
+            List<String> times = browser.texts(".timeline + .ticks span");
+            return times.size() > 1 && secondsBetween(times.get(0), times.get(1)) < 10;
+          },
+          "an axis that is much shorter than its usual minute");
+      browser.screenshot("frequent-checkpoints");
+    } finally {
+      run.job().set("intervalMillis", interval);
+    }
+    assertNoComplaints();
+  }
+
+  private static long secondsBetween(String earlier, String later) {
+    return earlier.contains(" ") // Around midnight, the labels have dates.
+        ? Long.MAX_VALUE
+        : Duration.between(LocalTime.parse(earlier), LocalTime.parse(later)).toSeconds();
   }
 
   /** Something happens more often than a load takes: the load is not restarted each time. */

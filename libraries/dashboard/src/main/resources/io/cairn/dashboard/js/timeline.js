@@ -47,19 +47,23 @@ const bar = (job, checkpoint, { from, span, most }) => {
   return html`<a class="bar ${tone}" href="#/jobs/${job.id}/checkpoints/${checkpoint.id}" aria-label="Checkpoint ${checkpoint.id}, ${duration(checkpoint.durationMillis)}" @pointerenter=${point(checkpoint.id)} @focus=${point(checkpoint.id)} .style=${`left:${left.toFixed(2)}%;width:max(5px,${width.toFixed(2)}%);height:${height.toFixed(1)}%`}></a>`;
 };
 
-/** Draws the timeline. The checkpoints must be ordered newest first, as the API lists them. */
-export const timeline = (job, checkpoints) => {
+/**
+ * Draws the timeline. The checkpoints must be ordered newest first, as the API lists them. If the list is full, they take
+ * the whole width, because frequent ones would otherwise share a few pixels.
+ */
+export const timeline = (job, checkpoints, full) => {
   if (checkpoints.length === 0) return html`<p class="quiet">None yet.</p>`;
   const now = Math.max(...checkpoints.map((c) => c.requestedAt + c.durationMillis));
-  const from = Math.min(now - LEAST_SPAN_MILLIS, checkpoints.at(-1).requestedAt);
-  const scale = { from, span: now - from, most: Math.max(1000, ...checkpoints.map((c) => c.durationMillis)) };
+  const from = Math.min(now - (full ? 1000 : LEAST_SPAN_MILLIS), checkpoints.at(-1).requestedAt);
+  const span = now - from;
+  const scale = { from, span, most: Math.max(Math.min(1000, span / checkpoints.length), ...checkpoints.map((c) => c.durationMillis)) };
   const shown = checkpoints.find((c) => c.id === pointed) ?? checkpoints[0];
   return html`
     <div class="timeline">
       <span class="scale" aria-hidden="true">${duration(scale.most)}</span>
       ${[...checkpoints].reverse().map((checkpoint) => bar(job, checkpoint, scale))}
     </div>
-    ${ticks(from, now, TICKS)}
+    ${ticks(from, now, Math.min(TICKS, 1 + Math.floor(span / 1000)))}
     <p class="told"><a href="#/jobs/${job.id}/checkpoints/${shown.id}">#${shown.id}</a> <span class="quiet">${clock(shown.requestedAt)}</span> <strong>${duration(shown.durationMillis)}</strong> ${waited(job, shown)}</p>
     <p class="legend"><i class="align"></i>alignment <i class="local"></i>snapshot <i class="upload"></i>upload <i class="aborted"></i>aborted</p>`;
 };

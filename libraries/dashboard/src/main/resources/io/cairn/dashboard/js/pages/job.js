@@ -179,7 +179,7 @@ export const view = ({ job, list, progress, day, happened }, { operator }) => {
     <section class="card">
       <div class="heading"><h2>Checkpoints</h2> ${badge(job.checkpointing)} <span class="quiet">${job.pace?.reason ?? ''}</span><span class="spacer"></span>
         <a href="#/jobs/${job.id}/settings">Settings</a> <a href="#/jobs/${job.id}/savepoints">Savepoints</a></div>
-      ${timeline(job, list.checkpoints)}
+      ${timeline(job, list.checkpoints, list.checkpoints.length === SHOWN)}
     </section>
     ${job.failing ? '' : failures(job)}
     ${charts.view(job, day, happened?.events ?? [])}
