@@ -16,7 +16,7 @@ import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.hdfs.DFSTestUtil;
 import org.apache.hadoop.hdfs.MiniDFSCluster;
 import org.apache.hadoop.hdfs.protocol.ExtendedBlock;
-import org.apache.hadoop.hdfs.server.datanode.DataNodeTestUtils;
+import org.apache.hadoop.hdfs.server.datanode.DataNode;
 import org.apache.hadoop.hdfs.server.datanode.ReplicaInPipeline;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -97,13 +97,7 @@ class OpenFilesIT {
       ExtendedBlock block =
           DFSTestUtil.getFirstBlock(hdfs.servers().getFileSystem(), new Path(root, "a.open"));
       List<ReplicaInPipeline> replicas =
-          hdfs.servers().getDataNodes().stream()
-              .map(
-                  node ->
-                      (ReplicaInPipeline)
-                          DataNodeTestUtils.fetchReplicaInfo(
-                              node, block.getBlockPoolId(), block.getBlockId()))
-              .toList();
+          hdfs.servers().getDataNodes().stream().map(node -> replica(node, block)).toList();
       try (BlobInput in = store.open("a.open")) {
         replicas.forEach(replica -> replica.setBytesAcked(UNIT));
         try (InputStream stream = in.stream(8)) {
@@ -113,6 +107,12 @@ class OpenFilesIT {
         }
       }
     }
+  }
+
+  @SuppressWarnings("deprecation") // The other ways to a replica return a copy.
+  private static ReplicaInPipeline replica(DataNode node, ExtendedBlock block) {
+    return (ReplicaInPipeline)
+        node.getFSDataset().getReplica(block.getBlockPoolId(), block.getBlockId());
   }
 
   @Test
