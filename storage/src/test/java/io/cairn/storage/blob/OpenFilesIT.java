@@ -2,6 +2,7 @@ package io.cairn.storage.blob;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.io.InputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
@@ -97,7 +99,11 @@ class OpenFilesIT {
       ExtendedBlock block =
           DFSTestUtil.getFirstBlock(hdfs.servers().getFileSystem(), new Path(root, "a.open"));
       List<ReplicaInPipeline> replicas =
-          hdfs.servers().getDataNodes().stream().map(node -> replica(node, block)).toList();
+          hdfs.servers().getDataNodes().stream()
+              .map(node -> replica(node, block))
+              .filter(Objects::nonNull) // The pipeline need not have every DataNode.
+              .toList();
+      assertFalse(replicas.isEmpty());
       try (BlobInput in = store.open("a.open")) {
         replicas.forEach(replica -> replica.setBytesAcked(UNIT));
         try (InputStream stream = in.stream(8)) {
