@@ -23,14 +23,18 @@ import org.apache.hadoop.hdfs.server.datanode.ReplicaInPipeline;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * Open files on a real NameNode and three real DataNodes. {@link SickDataNodesIT} has those that
  * hang.
  */
 @Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OpenFilesIT {
   private static final int UNIT = OpenFile.SYNC_UNIT;
   private static MiniHdfs hdfs;
@@ -92,6 +96,7 @@ class OpenFilesIT {
    * random one for the length. A slow DataNode makes that moment last for seconds.
    */
   @Test
+  @Order(1) // Just after a restart of the DataNodes, a pipeline may be too short.
   void aStreamHasTheLengthOfItsFileWhileTheDataNodesDisagree() throws IOException {
     try (BlobStore store = open(Map.of());
         OpenFile out = AppendingStore.createOpen(store, "a.open").orElseThrow()) {
@@ -133,9 +138,19 @@ class OpenFilesIT {
         hdfs.servers().restartNameNode(0, true);
       }
       append(out, 30, 40);
+      reconnect(store);
     }
     try (BlobStore reader = open(Map.of())) {
       assertHas(reader, 40);
+    }
+  }
+
+  /** The first call after a restart of the NameNode may fail on the old connection. */
+  private static void reconnect(BlobStore store) throws IOException {
+    try {
+      assertTrue(store.exists("a.open"));
+    } catch (IOException oldConnection) {
+      assertTrue(store.exists("a.open"));
     }
   }
 
