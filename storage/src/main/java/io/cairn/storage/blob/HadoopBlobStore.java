@@ -379,7 +379,8 @@ final class HadoopBlobStore implements AppendingStore {
 
     @Override
     public InputStream stream(long from) throws IOException {
-      if (file.getName().contains(AppendingStore.MARK)) {
+      String name = file.getName();
+      if (name.endsWith(AppendingStore.MARK) || name.endsWith(AppendingStore.MARK + ".seg")) {
         // During an append, the DataNodes tell different lengths. If the file were opened again,
         // it could therefore end before the length that the caller knows.
         return new PositionedStream(this, from);
