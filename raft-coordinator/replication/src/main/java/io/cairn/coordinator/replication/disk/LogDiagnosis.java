@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
@@ -60,10 +61,13 @@ final class LogDiagnosis {
 
   /** Returns why the log has just failed to open. */
   static Refusal of(Path log) {
+    Set<String> before = names(log);
     try {
       open(log, true); // This finds damage without changing the files.
     } catch (RocksDBException e) {
-      if (provesDamage(e)) {
+      // Reading takes no lock. Another user of the log may compact it meanwhile, and RocksDB
+      // reports the files that have vanished as corruption. The next opening finds that lock.
+      if (provesDamage(e) && names(log).equals(before)) {
         return new Refusal(Refusal.Kind.DAMAGED, where(log) + " is damaged: " + reason(e));
       }
     }
@@ -75,6 +79,12 @@ final class LogDiagnosis {
     } catch (RocksDBException e) {
       return new Refusal(Refusal.Kind.OTHER, where(log) + " cannot be opened: " + reason(e));
     }
+  }
+
+  /** Returns the names of the log's files with data, or none if they cannot be listed. */
+  private static Set<String> names(Path log) {
+    String[] names = log.toFile().list((directory, name) -> name.matches(".*[.](log|sst)"));
+    return names == null ? Set.of() : Set.of(names);
   }
 
   /** Returns whether RocksDB has found wrong content, as opposed to being unable to look. */
