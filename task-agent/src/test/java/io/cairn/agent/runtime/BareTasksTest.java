@@ -32,6 +32,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -396,25 +397,24 @@ class BareTasksTest {
   @Test
   void anotherThreadSendsAndWaitsForCreditWhileTheTaskIsStuck() throws Exception {
     start(1);
-    CountDownLatch stuck = new CountDownLatch(1);
-    up.soon(stuck::await);
+    Recorder recorder = running.recorder();
+    Semaphore stuck = new Semaphore(0);
+    up.soon(stuck::acquire);
+    recorder.await("the task is stuck", stuck::hasQueuedThreads);
     down.room = 0;
-    int count = 2_000;
-    Thread sender =
-        new Thread(() -> Collections.nCopies(count, new byte[10_000]).forEach(up::send));
+    List<byte[]> messages = Collections.nCopies(2_000, new byte[10_000]);
+    Thread sender = new Thread(() -> messages.forEach(up::send));
     sender.start();
-    running
-        .recorder()
-        .await(
-            "the sender waits",
-            () -> sender.getState() == Thread.State.WAITING && up.context.isBlocked());
+    recorder.await(
+        "the sender waits",
+        () -> sender.getState() == Thread.State.WAITING && up.context.isBlocked());
     down.room = Integer.MAX_VALUE;
     down.context.wake();
     sender.join(Recorder.PATIENCE.toMillis());
     assertFalse(sender.isAlive(), "the sender has not used the credit");
-    stuck.countDown();
-    for (int i = 0; i < count; i++) {
-      assertEquals(10_000, take(down.messages).length);
+    stuck.release();
+    for (byte[] sent : messages) {
+      assertEquals(sent.length, take(down.messages).length);
     }
   }
 
