@@ -78,13 +78,17 @@ record AgeingPlan(
 
   /**
    * Returns whether the run can judge a value. The Raft snapshot, which is most of a coordinator's
-   * disk, levels off only when the cluster's list of jobs is full.
+   * disk, levels off only when the cluster's list of jobs is full. A run that does not fill it is
+   * also shorter than one cycle of the {@link SteadySizes}.
    */
   boolean judges(Sample.Series series) {
     boolean followsSnapshot =
         series.quantity() == Quantity.RAFT_SNAPSHOT
             || (series.quantity() == Quantity.DISK_BYTES
                 && AgeingCluster.OLD_COORDINATORS.contains(series.owner()));
-    return firstJobs > 0 || !followsSnapshot;
+    boolean cycles =
+        series.owner().equals("steady")
+            && (series.quantity() == Quantity.STATE || series.quantity() == Quantity.STORE_BYTES);
+    return firstJobs > 0 || !(followsSnapshot || cycles);
   }
 }

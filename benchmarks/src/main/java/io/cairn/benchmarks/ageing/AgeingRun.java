@@ -64,7 +64,7 @@ final class AgeingRun {
 
   /** Runs all rounds, and returns their samples. */
   List<Sample> run(Consumer<Sample> progress) throws Exception {
-    ExecutorService threads = Executors.newFixedThreadPool(2);
+    ExecutorService threads = Executors.newFixedThreadPool(3);
     try {
       for (int round = 1; round <= plan.rounds(); round++) {
         Sample sample = round(round, threads);
@@ -85,6 +85,8 @@ final class AgeingRun {
     if (flink != null) {
       flink.feed();
     }
+    SteadySizes sizes = new SteadySizes(visits.steady(), probes);
+    Future<?> readings = threads.submit(action(() -> sizes.watch(POLL_MILLIS)));
     Future<?> submissions = threads.submit(action(() -> small.runUntil(jobs)));
     Future<?> commands = threads.submit(action(() -> command(due, full)));
     if (full && plan.startsMuch()) {
@@ -105,6 +107,9 @@ final class AgeingRun {
     if (full) {
       probes.sampleRest(sample, lasting, round);
     }
+    sizes.end();
+    readings.get();
+    sizes.addTo(sample);
     sample.put(Quantity.MARKS, "", (double) table.marks());
     // Besides the versions of the visits, the small jobs and each Flink job have a jar.
     sample.takenAt(
@@ -148,7 +153,7 @@ final class AgeingRun {
       if (flink != null) {
         flink.sampleSizes(sample);
       }
-      probes.sampleFiles(sample, lasting);
+      probes.sampleFiles(sample, lasting, visits.steady());
       long counted = now;
       now = Await.value(AgeingCluster.BOUND, this::checkpoints, n -> n > counted, "a checkpoint");
     }

@@ -41,15 +41,24 @@ final class Probes {
   }
 
   /** Samples what is cheap to read and changes from second to second. */
-  void sampleFiles(Sample sample, List<JobHandle> running) throws IOException {
+  void sampleFiles(Sample sample, List<JobHandle> running, JobHandle steady) throws IOException {
     for (String id : AgeingCluster.OLD_COORDINATORS) {
       files(sample, id, List.of(id));
     }
     files(sample, AGENTS, AgeingCluster.OLD_AGENTS);
-    List<Path> jobs = running.stream().map(job -> jobs().resolve(Long.toString(job.id()))).toList();
-    Usage used = Usage.of(jobs, file -> true);
-    sample.put(Quantity.STORE_FILES, "running jobs", used.entries);
-    sample.put(Quantity.STORE_BYTES, "running jobs", used.kib);
+    sample.put(Quantity.STORE_FILES, "running jobs", stored(running).entries);
+    List<JobHandle> others = running.stream().filter(job -> job.id() != steady.id()).toList();
+    sample.put(Quantity.STORE_BYTES, "other running jobs", stored(others).kib);
+  }
+
+  /** Returns the size of a job's files in the blob store. Any thread may call this method. */
+  double storedKib(JobHandle job) throws IOException {
+    return stored(List.of(job)).kib;
+  }
+
+  private Usage stored(List<JobHandle> owners) throws IOException {
+    return Usage.of(
+        owners.stream().map(job -> jobs().resolve(Long.toString(job.id()))).toList(), file -> true);
   }
 
   private void files(Sample sample, String owner, List<String> ids) throws IOException {

@@ -208,7 +208,6 @@ final class VisitsJobs {
   /** Samples the sizes of the steady and the restless job's newest checkpoints. */
   void sampleSizes(Sample sample) throws InterruptedException {
     sample.put(Quantity.UPLOADED, "steady", median(steady, CheckpointInfo::uploadedBytes));
-    sample.put(Quantity.STATE, "steady", median(steady, CheckpointInfo::stateBytes));
     sample.put(Quantity.STATE, "restless", median(restless, CheckpointInfo::stateBytes));
   }
 
