@@ -2,6 +2,7 @@ package io.cairn.coordinator.leader.store;
 
 import io.cairn.coordinator.leader.store.StoreFit.Kind;
 import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.storage.blob.BlobStore;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -53,6 +55,10 @@ public final class StoreClaim {
   private final LongSupplier nanoClock;
   private volatile String remembered;
   private boolean caughtUp;
+
+  /** The term in which this coordinator led at the last look, if there were no checkpoints yet. */
+  private Optional<Term> ledWithoutCheckpoints = Optional.empty();
+
   private volatile StoreFit fit;
   private volatile @Nullable Long ownedSinceNanos;
   private volatile @Nullable Long unclaimedAtNanos;
@@ -120,7 +126,10 @@ public final class StoreClaim {
       return;
     }
     try {
+      Optional<Term> term = replica.leadership().readyTerm();
+      boolean hadCheckpoints = hasCheckpoints(replica.state());
       fit = judge();
+      ledWithoutCheckpoints = fit.kind() == Kind.RIGHT && !hadCheckpoints ? term : Optional.empty();
     } catch (CompletionException noLeader) {
       // The state may be out of date, so the store is judged when there is a leader again.
     } catch (IOException | RuntimeException e) { // store clients throw unchecked exceptions too
@@ -132,8 +141,11 @@ public final class StoreClaim {
 
   private StoreFit judge() throws IOException {
     ClusterState state = replica.state();
-    if (owner(state).equals(state.clusterId())
-        && (remembered.equals(root) || (caughtUp && !hasCheckpoints(state)))) {
+    boolean isOwned = owner(state).equals(state.clusterId());
+    if (isOwned && hasCheckpoints(state) && !remembered.equals(root) && hasWrittenThem()) {
+      remember();
+    }
+    if (isOwned && (remembered.equals(root) || (caughtUp && !hasCheckpoints(state)))) {
       return owned();
     }
     // The state is read before the store, so the store must have all that the state knows.
@@ -163,6 +175,16 @@ public final class StoreClaim {
       remember();
     }
     return owned();
+  }
+
+  /**
+   * Returns whether this coordinator has led since before the cluster's first checkpoint, and so
+   * has written all of them to this root. If they are missing, somebody has deleted them, and only
+   * a leader that goes on acting can have them uploaded again.
+   */
+  private boolean hasWrittenThem() {
+    return ledWithoutCheckpoints.isPresent()
+        && ledWithoutCheckpoints.equals(replica.leadership().readyTerm());
   }
 
   /**

@@ -113,6 +113,30 @@ class StoreClaimTest {
   }
 
   @Test
+  void aLeaderGoesOnIfTheFirstCheckpointsThatItHasWrittenAreDeleted() throws IOException {
+    StoreClaim claim = start(ROOT, store(""));
+    claim.look();
+    takeCheckpoints();
+
+    claim.look();
+
+    assertEquals(StoreFit.RIGHT, claim.fit());
+  }
+
+  @Test
+  void theFirstCheckpointsOfAnotherLeaderMustBeInTheStore() throws IOException {
+    StoreClaim claim = start(ROOT, store(""));
+    claim.look();
+    replica.loseLeadership();
+    takeCheckpoints();
+    replica.takeLeadership();
+
+    claim.look();
+
+    assertEquals(Kind.WRONG, claim.fit().kind());
+  }
+
+  @Test
   void anArchivedOwnerFileIsWrittenAgainOnlyByALeaderThatHasReadIt() throws IOException {
     IOException archived = new IOException(StoreTrouble.ARCHIVED.cause());
     BlobStore theirs = store("theirs");
