@@ -44,6 +44,12 @@ class PacedCompactionTest {
   /** More than enough checkpoints for a full compaction to begin and end. */
   private static final int MAX_CHECKPOINTS = 400;
 
+  /**
+   * The checkpoint interval while a compaction runs. Pacing gives it a rate per second, so a fast
+   * machine would otherwise flush until the limit of sorted runs ends the pacing.
+   */
+  private static final Duration INTERVAL = Duration.ofMillis(100);
+
   @TempDir private Path directory;
 
   private final Random random = new Random(1);
@@ -68,13 +74,16 @@ class PacedCompactionTest {
   }
 
   @Test
-  void aFullCompactionIsUploadedOverManyCheckpoints() throws IOException {
+  void aFullCompactionIsUploadedOverManyCheckpoints() throws Exception {
     try (UploadedTask task = filled(settings)) {
       Set<SnapshotFile> ahead = new HashSet<>();
       long installedBytes = 0;
       for (int i = 0; installedBytes < KEYS * UploadedTask.VALUE_BYTES / 2; i++) {
         assertTrue(i < MAX_CHECKPOINTS, "no large compaction has ended");
         write(task);
+        if (task.store.metrics().runningCompactions() > 0) {
+          Thread.sleep(INTERVAL.toMillis());
+        }
         long uploaded = task.checkpoint(uploader).uploadedBytes();
         assertTrue(uploaded < KEYS * UploadedTask.VALUE_BYTES / 2, uploaded + " bytes at once");
         installedBytes =
