@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -88,7 +89,7 @@ final class KafkaEnds implements Closeable {
       }
       SplittableRandom random = new SplittableRandom(1);
       long first = System.currentTimeMillis();
-      for (long count = 0; ; count++) {
+      for (long count = 0; !threads.isShutdown(); count++) {
         long due = first + count * 1_000 / perSecond;
         Thread.sleep(Math.max(0, due - System.currentTimeMillis()));
         send(producer, random.nextLong(keys), due);
@@ -122,9 +123,17 @@ final class KafkaEnds implements Closeable {
     }
   }
 
+  /** Ends the clients before the broker. An interrupted client would go on connecting to it. */
   @Override
   public void close() throws IOException {
-    threads.shutdownNow();
-    broker.close();
+    threads.shutdown();
+    try {
+      var unused = threads.awaitTermination(1, TimeUnit.MINUTES);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      threads.shutdownNow();
+      broker.close();
+    }
   }
 }
