@@ -20,11 +20,13 @@ import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.api.common.typeinfo.Types;
 import org.apache.flink.api.java.tuple.Tuple2;
 import org.apache.flink.configuration.Configuration;
+import org.apache.flink.configuration.CoreOptions;
 import org.apache.flink.connector.base.DeliveryGuarantee;
 import org.apache.flink.connector.kafka.sink.KafkaRecordSerializationSchema;
 import org.apache.flink.connector.kafka.sink.KafkaSink;
 import org.apache.flink.connector.kafka.sink.TransactionNamingStrategy;
 import org.apache.flink.connector.kafka.source.KafkaSource;
+import org.apache.flink.core.fs.FileSystem;
 import org.apache.flink.runtime.state.FunctionInitializationContext;
 import org.apache.flink.runtime.state.FunctionSnapshotContext;
 import org.apache.flink.streaming.api.checkpoint.CheckpointedFunction;
@@ -68,6 +70,10 @@ public final class CommitWaitJob {
     for (int i = 4; i < args.length; i++) {
       String[] setting = args[i].split("=", 2);
       settings.setString(setting[0], setting[1]);
+    }
+    if (settings.contains(CoreOptions.ALLOWED_FALLBACK_FILESYSTEMS)) {
+      // Flink in one process does not pass its settings on to its file systems.
+      FileSystem.initialize(settings, null);
     }
     StreamExecutionEnvironment env = StreamExecutionEnvironment.getExecutionEnvironment(settings);
     env.setParallelism(PARALLELISM);
