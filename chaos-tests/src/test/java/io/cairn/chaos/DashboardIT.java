@@ -316,13 +316,15 @@ class DashboardIT {
                 : "No quorum: this is what one coordinator knows by itself");
       }
       browser.screenshot("no-quorum");
+      browser.go("#/");
+      browser.awaitText("start the other coordinators");
     } finally {
       others.forEach(run.cluster()::restart);
       for (String other : others) {
         browser.await(() -> run.cluster().ready(other), other + " serves again");
       }
     }
-    browser.go("#/");
+    browser.awaitNoText("No quorum");
     browser.awaitText("Nothing.");
   }
 

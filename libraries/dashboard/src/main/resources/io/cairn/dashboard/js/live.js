@@ -5,9 +5,17 @@ import { beginLoad, read, readIfServed } from './api.js';
 /** The least time between two requests of one query. A change is still shown within about a second. */
 const LEAST_MILLIS = 500;
 const USUAL_MILLIS = 5000;
+/** A query that has failed or found no quorum is repeated after at most this time, so that its warning ends with the cause. */
+const TROUBLED_MILLIS = 3000;
 
 /** `merge` returns this value if the event does not contain enough to update the data, so that the query must be repeated. */
 export const ASK = Symbol('ask');
+
+/** Returns the time after which a query is repeated if no event affects it. */
+const pauseOf = ({ every, value, failure }) => {
+  const usual = typeof every === 'function' ? every(value) : every;
+  return failure || value?.stale ? Math.min(usual, TROUBLED_MILLIS) : usual;
+};
 
 /**
  * Runs the queries of the current page. A query is an object {path, every, when, merge, optional}:
@@ -118,7 +126,7 @@ export class Live {
     query.failure = failure;
     query.loading = false;
     if (query.again) this._soon(query);
-    else this._schedule(query, typeof query.every === 'function' ? query.every(query.value) : query.every);
+    else this._schedule(query, pauseOf(query));
     if (news) this._changed(true);
   }
 }
