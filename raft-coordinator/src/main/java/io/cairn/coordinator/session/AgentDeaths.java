@@ -37,6 +37,13 @@ final class AgentDeaths {
    */
   private static final int PROBES = 5;
 
+  /**
+   * The number of unanswered probes that end the probing. One proves too little, because a probe is
+   * reset or dropped if it arrives while the listening socket closes. More would keep the probes of
+   * other agents waiting.
+   */
+  private static final int SILENT_PROBES = 2;
+
   /** The pause before the second probe. It doubles each time, so all pauses add up to 300 ms. */
   private static final long FIRST_PAUSE_MILLIS = 20;
 
@@ -52,6 +59,7 @@ final class AgentDeaths {
   private static final class Watched {
     private final AgentState agent;
     private boolean wasOpen;
+    private int silentProbes;
 
     private Watched(AgentState agent) {
       this.agent = agent;
@@ -95,11 +103,14 @@ final class AgentDeaths {
         session,
         done == 0 ? 0 : FIRST_PAUSE_MILLIS << (done - 1),
         result -> {
+          if (result == ProbeResult.SILENT) {
+            session.silentProbes++;
+          }
           if (result == ProbeResult.REFUSES) {
             log.info("agent {} is dead: it disconnected and its port is closed", agent.id());
             watched.remove(agent.id());
             liveness.provedDead(agent.id(), agent.incarnation());
-          } else if (result == ProbeResult.ACCEPTS && done + 1 < PROBES) {
+          } else if (session.silentProbes < SILENT_PROBES && done + 1 < PROBES) {
             probeUntilDead(session, done + 1);
           } else {
             watched.remove(agent.id());

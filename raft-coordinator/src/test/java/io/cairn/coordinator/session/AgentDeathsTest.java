@@ -68,6 +68,16 @@ final class AgentDeathsTest {
   }
 
   @Test
+  void aProbeThatTheClosingPortResetsIsRepeated() {
+    connect(ProbeResult.ACCEPTS);
+    disconnect();
+    probes.remove().accept(ProbeResult.SILENT);
+    assertFalse(isDead());
+    probes.remove().accept(ProbeResult.REFUSES);
+    assertTrue(isDead());
+  }
+
+  @Test
   void aPortThatWasNeverOpenProvesNothing() {
     connect(ProbeResult.REFUSES);
     disconnect();
@@ -79,6 +89,7 @@ final class AgentDeathsTest {
   void aPortThatDoesNotAnswerProvesNothing() {
     connect(ProbeResult.ACCEPTS);
     disconnect();
+    probes.remove().accept(ProbeResult.SILENT);
     probes.remove().accept(ProbeResult.SILENT);
     assertEquals(0, probes.size());
     assertFalse(isDead());
