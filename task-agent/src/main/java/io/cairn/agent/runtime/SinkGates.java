@@ -6,7 +6,7 @@ import io.cairn.process.Daemons;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -93,10 +93,34 @@ public final class SinkGates {
     }
   }
 
+  /**
+   * A counter with a cache line of its own. Each record changes its gate's counter twice, and the
+   * garbage collector moves the gates of parallel tasks side by side. Without the padding, those
+   * tasks would slow each other down by false sharing.
+   */
+  private static final class PaddedCounter {
+    /** The unused cells on each side. They take 128 bytes, as processors fetch lines in pairs. */
+    private static final int PADDING = 32;
+
+    private final AtomicIntegerArray cells = new AtomicIntegerArray(2 * PADDING + 1);
+
+    int get() {
+      return cells.get(PADDING);
+    }
+
+    void increment() {
+      cells.incrementAndGet(PADDING);
+    }
+
+    int decrementAndGet() {
+      return cells.decrementAndGet(PADDING);
+    }
+  }
+
   private final class Gate implements SinkGate {
     private final Sinks sinks;
     private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
-    private final AtomicInteger inside = new AtomicInteger();
+    private final PaddedCounter inside = new PaddedCounter();
 
     /** A call counts itself before it reads this flag, so a shut gate never overlooks a call. */
     private volatile boolean shut;
@@ -123,7 +147,7 @@ public final class SinkGates {
 
     @Override
     public void enter() {
-      inside.incrementAndGet();
+      inside.increment();
       if (shut) {
         exit();
         awaitOpen();
@@ -142,7 +166,7 @@ public final class SinkGates {
         if (shut) {
           throw new CancellationException("the attempt is over, and may not write any more");
         }
-        inside.incrementAndGet();
+        inside.increment();
       }
     }
 
