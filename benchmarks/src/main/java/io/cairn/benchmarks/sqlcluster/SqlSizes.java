@@ -23,7 +23,7 @@ enum SqlSizes {
 
     @Override
     SqlEngine.Memory memory(Setup setup, int query, long events) {
-      long kept = KEEPING_BIDS.contains(query) ? (events * HEAP_BYTES_PER_BID) >> 20 : 0;
+      long kept = (events * heapBytesPerEvent(setup, query)) >> 20;
       return new SqlEngine.Memory(
           LEAST_HEAP_MIB + (int) kept, STATE_MIB - (setup.isFlink() ? 0 : WINDOW_BUFFERS_MIB));
     }
@@ -57,6 +57,12 @@ enum SqlSizes {
   /** What Flink's heap backend needs for a bid, with its copy for a checkpoint. */
   private static final int HEAP_BYTES_PER_BID = 600;
 
+  /** The query that keeps a count for each auction in each of its overlapping windows. */
+  private static final int COUNTING_AUCTIONS = 5;
+
+  /** What Flink's heap backend needs for those counts, divided by the number of events. */
+  private static final int HEAP_BYTES_FOR_COUNTS = 150;
+
   private static final int LEAST_HEAP_MIB = 1_024;
   private static final int STATE_MIB = 1_024;
 
@@ -80,6 +86,14 @@ enum SqlSizes {
   /** Returns the settings that a setup needs at these sizes, each as {@code KEY=VALUE}. */
   Stream<String> settings(Setup setup) {
     return Stream.empty();
+  }
+
+  private static int heapBytesPerEvent(Setup setup, int query) {
+    if (KEEPING_BIDS.contains(query)) {
+      return HEAP_BYTES_PER_BID;
+    }
+    boolean onHeap = setup.backend.equals(Setup.FLINK_HEAP.backend);
+    return query == COUNTING_AUCTIONS && onHeap ? HEAP_BYTES_FOR_COUNTS : 0;
   }
 
   private static SortedMap<Integer, Long> thousands(Map<Integer, Integer> counts) {
