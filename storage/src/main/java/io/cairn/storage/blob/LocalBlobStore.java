@@ -8,6 +8,8 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -180,7 +182,13 @@ final class LocalBlobStore implements BlobStore {
     Path parent = parentOf(file);
     if (!Files.isDirectory(parent)) {
       createParents(parent);
-      Files.createDirectories(parent);
+      try {
+        Files.createDirectories(parent);
+      } catch (FileAlreadyExistsException e) {
+        // Callers would take that exception to mean that their own file exists.
+        throw (IOException)
+            new FileSystemException(parent.toString(), null, "Not a directory").initCause(e);
+      }
       syncDirectory(parentOf(parent));
     }
   }

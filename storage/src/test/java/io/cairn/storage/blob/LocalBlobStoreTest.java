@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertThrowsExactly;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 class LocalBlobStoreTest extends BlobStoreContract {
@@ -46,6 +49,22 @@ class LocalBlobStoreTest extends BlobStoreContract {
     store().publish("a", "b");
     try (Stream<Path> files = Files.list(root)) {
       assertEquals(List.of("b"), files.map(f -> f.getFileName().toString()).toList());
+    }
+  }
+
+  @Test
+  void aFileInPlaceOfADirectoryIsNotTakenForTheTarget() throws IOException {
+    Files.createFile(root.resolve("jobs"));
+    Files.createFile(root.resolve("upload"));
+    BlobStore store = store();
+    for (Executable call :
+        List.<Executable>of(
+            () -> store.create("jobs/1/a").close(),
+            () -> store.publish("upload", "jobs/1/a"),
+            () -> store.publishOnce("upload", "jobs/1/a"))) {
+      assertEquals(
+          root.resolve("jobs") + ": Not a directory",
+          assertThrowsExactly(FileSystemException.class, call).getMessage());
     }
   }
 
