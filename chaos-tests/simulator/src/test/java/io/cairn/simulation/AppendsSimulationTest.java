@@ -28,6 +28,13 @@ class AppendsSimulationTest {
     assertEquals(List.of(), SimStore.missedAppends(summary.counts()));
   }
 
+  /** In this seed, a paused leader wakes up and begins a journal for a job that has finished. */
+  @Test
+  void aLateJournalOfAFormerLeaderIsDeleted() throws InterruptedException {
+    Simulate.Summary summary = Simulate.seeds(416_460_135, 1, Often.APPENDS);
+    assertNull(summary.failed(), () -> Simulate.describe(summary.failed(), " --only appends"));
+  }
+
   @Test
   void aJournalThatIsNotSynced() throws Exception {
     skipped("JobJournal", "sync", "without its metadata in the store");

@@ -41,11 +41,19 @@ final class JournalDuties {
   /** The jobs are not gone through at each turn of the leader. */
   private static final long STEP_MILLIS = 100;
 
+  /**
+   * A former leader that was paused may begin a journal after this one has deleted the others. So
+   * the journals are searched again after this time, and then after pauses that grow fourfold.
+   */
+  private static final long FIRST_SEARCH_MILLIS = 10_000;
+
   private final Term term;
   private final StoreWork work;
   private final Mailbox mailbox;
   private final Map<JobId, Tracked> jobs = new TreeMap<>();
   private long nextStepMillis = Long.MIN_VALUE;
+  private long nextSearchMillis = Long.MIN_VALUE;
+  private long searchPauseMillis = FIRST_SEARCH_MILLIS;
 
   private static final class Tracked {
     final JobJournal journal;
@@ -94,6 +102,11 @@ final class JournalDuties {
     }
     nextStepMillis = nowMillis + STEP_MILLIS;
     jobs.keySet().stream().filter(id -> state.job(id) == null).toList().forEach(this::drop);
+    if (nowMillis >= nextSearchMillis) {
+      nextSearchMillis = nowMillis + searchPauseMillis;
+      searchPauseMillis *= 4;
+      jobs.values().forEach(one -> one.journal.assumeFiles());
+    }
     LeaderMemory memory = before;
     for (JobState job : state.jobs().values()) {
       Tracked one = tracked(job.id());

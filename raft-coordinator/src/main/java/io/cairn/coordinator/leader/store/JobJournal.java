@@ -132,6 +132,11 @@ public final class JobJournal {
     return mayHaveFiles;
   }
 
+  /** Forgets that the directory was empty, because a former leader may have written to it since. */
+  public void assumeFiles() {
+    mayHaveFiles = true;
+  }
+
   private boolean write(JournalRecord record) throws IOException {
     sum = sum.plus(record);
     if (bytes > MAX_FILE_BYTES || nanoClock.getAsLong() - begunNanos > MAX_NANOS) {
