@@ -126,8 +126,19 @@ final class FlinkChangeRun {
     }
   }
 
+  /** The jar has its plan already, so the job file names it like the jar of any other job. */
   private void upgrade() throws IOException {
-    cairn("upgrade", nextVersion(Restore.CONTINUE).jar().toString());
+    JobSubmission next = nextVersion(Restore.CONTINUE);
+    String description =
+        String.join(
+            "\n",
+            "name: " + next.name(),
+            "jar: " + next.jar(),
+            "class: " + next.entryClass(),
+            "libraries: " + next.libraries(),
+            "settings: " + next.policy().settings().toString().replace("=", ": "));
+    Path file = Files.writeString(program.path("job.yaml"), description);
+    cluster.cairn("job", "apply", "-f", file.toString());
     continuesFiles = false;
   }
 
