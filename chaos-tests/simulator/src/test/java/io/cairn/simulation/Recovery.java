@@ -57,13 +57,15 @@ final class Recovery {
       return "all jobs are in the log";
     }
     jobs.restore();
+    // A job's waits begin when it is first looked at. They must not add up over the jobs.
+    String first = "";
     for (JobState job : jobs.known()) {
       String what = job.status().isEnded() ? unclean(job) : missing(job);
-      if (!what.isEmpty()) {
-        return job.id() + ": " + what;
+      if (first.isEmpty() && !what.isEmpty()) {
+        first = job.id() + ": " + what;
       }
     }
-    return "";
+    return first;
   }
 
   /** Returns whether a job cannot run, or cannot leave a draining agent, for lack of slots. */
