@@ -135,7 +135,7 @@ final class Restarts {
             || byPeople
             || world.exempt(
                 Exemption.ABORT_BY_FAULTY_VERSION,
-                isReplaced && Version.of(job.specOf(aborted)) != Version.GOOD),
+                isReplaced && Version.of(job, job.specOf(aborted)) != Version.GOOD),
         "checkpoint %s is aborted (%s) though only coordinators failed",
         aborted.id(),
         reason);

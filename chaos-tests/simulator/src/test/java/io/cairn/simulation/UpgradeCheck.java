@@ -204,7 +204,7 @@ final class UpgradeCheck {
   }
 
   private void done(JobState job, Upgrade upgrade) {
-    Version version = Version.of(upgrade.request().spec());
+    Version version = Version.of(job, upgrade.request().spec());
     world.count(UPGRADE + "to " + version + " DONE");
     Violation.unless(!version.isBad(), "the upgrade to a version that %s is DONE", version);
     proven.put(job.id(), upgrade.request().spec().jarSha256());
@@ -234,7 +234,7 @@ final class UpgradeCheck {
     if (upgrade.toCut() != null) {
       world.count("return ROLLED_BACK");
     }
-    Version version = Version.of(upgrade.request().spec());
+    Version version = Version.of(job, upgrade.request().spec());
     world.count(UPGRADE + "to " + version + " ROLLED_BACK");
     boolean byUser =
         event instanceof JobEvent.RestartJob

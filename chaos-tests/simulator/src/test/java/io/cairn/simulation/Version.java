@@ -47,8 +47,11 @@ enum Version {
         old.policy());
   }
 
-  static Version of(JobSpec spec) {
-    return valueOf(spec.arguments().getOrDefault(BEHAVIOUR, GOOD.name()));
+  /** Returns how a specification behaves in a job. A copy from another job is not faulty. */
+  static Version of(JobState job, JobSpec spec) {
+    return spec.arguments().getOrDefault(JOB, "").equals("" + job.id().value())
+        ? valueOf(spec.arguments().get(BEHAVIOUR))
+        : GOOD;
   }
 
   /** Returns how a deployment behaves. A version is faulty only as long as it is new. */
