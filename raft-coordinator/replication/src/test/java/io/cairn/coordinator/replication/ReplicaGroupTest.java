@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -159,6 +160,20 @@ class ReplicaGroupTest {
 
   private String follower(String leader) {
     return cluster.ids().stream().filter(id -> !id.equals(leader)).findFirst().orElseThrow();
+  }
+
+  @Test
+  void aTransferPassesOverADeadReplica() throws Exception {
+    String leader = cluster.awaitLeader();
+    List<String> followers = cluster.ids().stream().filter(id -> !id.equals(leader)).toList();
+    cluster.stop(followers.get(0));
+    JraftReplicatedState living = cluster.replica(followers.get(1));
+    Await.until(
+        "the living follower has taken over",
+        () -> {
+          var unused = cluster.replica(leader).transferLeadershipExcept(Set.of(leader));
+          return living.leadership().isReady();
+        });
   }
 
   @Test

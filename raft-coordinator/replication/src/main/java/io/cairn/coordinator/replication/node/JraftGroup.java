@@ -18,6 +18,7 @@ import io.cairn.coordinator.replication.rpc.JraftAddresses;
 import io.cairn.process.Daemons;
 import io.cairn.process.HostPort;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -235,10 +236,26 @@ final class JraftGroup implements ReplicaGroup {
         });
   }
 
-  /** Asks the first of these members that votes to take over, and returns whether there is one. */
+  /**
+   * Asks the first of these members that votes to take over, and returns whether there is one.
+   * Members that have not answered lately come last, because jraft accepts a transfer to a dead
+   * one.
+   */
   boolean transferToOneOf(Stream<ClusterMember> members) {
-    return members.anyMatch(
-        one -> !transferLeadership(Optional.of(one.raft())).isCompletedExceptionally());
+    List<HostPort> alive = aliveVoters();
+    return members
+        .map(ClusterMember::raft)
+        .sorted(Comparator.comparing(raft -> !alive.contains(raft)))
+        .anyMatch(raft -> !transferLeadership(Optional.of(raft)).isCompletedExceptionally());
+  }
+
+  private List<HostPort> aliveVoters() {
+    Node current = node.get();
+    try {
+      return current == null ? List.of() : addresses(current.listAlivePeers());
+    } catch (IllegalStateException leadsNoMore) {
+      return List.of();
+    }
   }
 
   @Override
