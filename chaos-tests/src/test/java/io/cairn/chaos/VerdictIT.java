@@ -48,6 +48,12 @@ class VerdictIT {
   /** Three times what it may take where nothing else runs. */
   private static final Duration BOUND = Duration.ofSeconds(30);
 
+  /**
+   * A leader that reaches no agent hands over, and its successor gives the agents the longest lease
+   * to find it. The network's proxies hide that the last agent's process has ended.
+   */
+  private static final Duration LAST_AGENT = Duration.ofSeconds(60);
+
   private static final LinkState SLOW = LinkState.late(Duration.ofMillis(20));
 
   private final List<String> reported = new ArrayList<>();
@@ -182,6 +188,10 @@ class VerdictIT {
     network.set(Partition.isolate("a1", all), LinkState.CUT);
     expect(run, "and its network", 2, 1, "CRITICAL: .*: too few free slots: .* 6 are free.*");
     run.cluster().kill("a2");
+    Await.until(
+        BOUND.plus(LAST_AGENT),
+        () -> CliResult.at(run.cluster(), List.of("status")).out().contains(", 0 are free"),
+        () -> "the last agent is declared lost\n" + logs(run));
     expect(run, "and the other agent", 2, 1, "CRITICAL: .*: too few free slots: .* 0 are free.*");
     run.cluster().kill(others(run, leader).get(0));
     expect(run, "the majority", 2, 1, "CRITICAL: cluster: no coordinator leads: 2 of 3.*");
