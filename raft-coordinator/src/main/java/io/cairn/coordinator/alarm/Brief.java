@@ -30,11 +30,15 @@ public final class Brief {
   private static final Pattern TWICE =
       Pattern.compile("^(\\S{1,100}) failed: ([\\x{FDD0}\\x{FDD1}]*)job-\\d+/\\1: ");
 
+  /** Matches the name of a channel between tasks, such as {@code job-3/1 edge 0 task 0 to 2: }. */
+  private static final Pattern CHANNEL =
+      Pattern.compile("job-\\d+/\\d+ edge \\d+(?: \\([a-z]+\\))? task \\d+ to \\d+: ");
+
   private Brief() {}
 
   /**
-   * Shortens the text to its first non-blank line, and removes package names and stack frames from
-   * that line.
+   * Shortens the text to its first non-blank line, and removes package names, stack frames and the
+   * names of channels from that line.
    */
   public static String of(String text) {
     return of(text, MAX_CHARS);
@@ -44,7 +48,7 @@ public final class Brief {
   static String of(String text, int maxChars) {
     // Shortening may remove the words by which the text of an older release is recognized.
     String line = ShortLine.first(PrivateText.ofOlderRelease(text));
-    String once = TWICE.matcher(line).replaceFirst("$1: $2");
+    String once = CHANNEL.matcher(TWICE.matcher(line).replaceFirst("$1: $2")).replaceAll("");
     String brief = PACKAGES.matcher(PLACE.matcher(once).replaceAll("")).replaceAll("");
     return PrivateText.cut(brief, maxChars);
   }

@@ -63,6 +63,14 @@ class RankedAlarmsTest {
   }
 
   @Test
+  void theNameOfAChannelDoesNotHideWhyItsConnectionEnded() {
+    String cause = "data connection with agent a1 (/127.0.0.1:40754): closed by the peer";
+    assertEquals(
+        "by-airport/1 failed: " + cause,
+        PrivateText.plain(Brief.of("by-airport/1 failed: job-1/1 edge 0 task 0 to 3: " + cause)));
+  }
+
+  @Test
   void aLongPathDoesNotHideWhatIsWrongWithIt() {
     assertEquals(
         "flights/0 failed: FileSystemException: /var/lib/cairn/agent/data/work/job-…:"

@@ -33,7 +33,7 @@ abstract class FrameHandler extends SimpleChannelInboundHandler<ByteBuf> {
   private static final int FRAMES_AT_ONCE = 256;
 
   private String peer = "an agent not known yet";
-  private String ended = "the connection was closed by the peer";
+  private String ended = "closed by the peer";
   private boolean explained;
   private boolean timedOut;
 
