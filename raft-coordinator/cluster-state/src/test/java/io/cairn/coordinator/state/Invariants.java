@@ -65,6 +65,7 @@ final class Invariants {
     }
     checkAgents(before, after);
     OldLogInvariants.check(before, event, after);
+    SavepointInvariants.checkOrigins(after);
     if (OldLogInvariants.rewritesJobs(event) && outcome.isAccepted()) {
       after
           .jobs()
@@ -86,7 +87,6 @@ final class Invariants {
             "a job that kills its agents runs");
       }
     }
-    SavepointInvariants.checkOrigins(after);
     require(after.requests().answers().size() <= after.limits().requests(), "too many requests");
     if (!(event instanceof CheckpointEvent.CheckpointsDeleted)) {
       HistoryInvariants.check(before, after);

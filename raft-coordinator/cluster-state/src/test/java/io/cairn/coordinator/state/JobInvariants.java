@@ -117,7 +117,7 @@ final class JobInvariants {
     policy.check(old, event, job);
     SavepointInvariants.check(old, event, job);
     ScaleInvariants.check(old, job);
-    checkAttempt(job);
+    checkAttempt(state, job);
     RegionInvariants.check(old, job);
   }
 
@@ -209,7 +209,7 @@ final class JobInvariants {
     require(ack.handle().equals(row.handle()), "the handle was changed");
   }
 
-  private static void checkAttempt(JobState job) {
+  private static void checkAttempt(ClusterState state, JobState job) {
     AttemptState attempt = job.attempt();
     if (attempt == null) {
       require(job.unfinished().isEmpty(), "a checkpoint without an attempt");
@@ -218,7 +218,9 @@ final class JobInvariants {
     require(attempt.number().equals(job.attemptNumber()), "the attempt's number differs");
     require(attempt.status().isLive() == job.status().hasLiveAttempt(), "job and attempt differ");
     require(attempt.running() == attempt.tasks().size(), "running tasks are miscounted");
-    ProtocolInvariants.checkAttempt(job.checkpoints(), attempt.number());
+    if (!OldLogInvariants.isAdopting(state)) {
+      ProtocolInvariants.checkAttempt(job.checkpoints(), attempt.number());
+    }
     for (CheckpointState open : job.unfinished()) {
       require(
           attempt.status().isLive()

@@ -23,6 +23,11 @@ final class OldLogInvariants {
     return event instanceof OldLogEvent && !(event instanceof OldLogEvent.JobsContinued);
   }
 
+  /** Returns whether the log is still catching up, so that COMMITTING checkpoints are in doubt. */
+  static boolean isAdopting(ClusterState state) {
+    return state.oldLog() != null && !state.oldLog().caughtUp();
+  }
+
   static void check(ClusterState before, Event event, ClusterState after) {
     OldLog old = after.oldLog();
     if (old == null) {

@@ -103,8 +103,14 @@ final class SavepointInvariants {
         && attempt.sourcesAtEnd() == old.spec().graph().countOf(OperatorNode.Kind.SOURCE);
   }
 
-  /** Whoever restores from a cut of another job, it is there. */
+  /**
+   * The cut of another job from which a job restores must exist. The adoption of stored checkpoints
+   * may find that it was deleted. All jobs are held meanwhile, and its end cancels such a job.
+   */
   static void checkOrigins(ClusterState state) {
+    if (OldLogInvariants.isAdopting(state)) {
+      return;
+    }
     for (JobState job : state.jobs().values()) {
       RestoreOrigin origin = job.savepoints().origin();
       if (origin != null && !job.status().isEnded() && job.newestCompleted().isNone()) {

@@ -39,7 +39,11 @@ final class ScaleInvariants {
     boolean waits = job.scale().wish() != null;
     boolean moved = attempt != null && attempt.status() == AttemptStatus.ENDED;
     // A checkpoint of another cluster is restored as it is, and the cut follows in a later attempt.
-    boolean waited = old != null && old.scale().wish() != null && old.status() == job.status();
+    boolean waited =
+        old != null
+            && old.scale().wish() != null
+            && (old.status() == job.status()
+                || (old.status() == JobStatus.RESTARTING && job.status() == JobStatus.HELD));
     boolean foreign =
         job.savepoints().foreign() != null && (job.newestCompleted().isNone() || waited);
     require(

@@ -119,7 +119,9 @@ final class UpgradeInvariants {
             || (event instanceof JobEvent.TaskStatusUpdate damage
                 && damage.phase() == TaskPhase.FAILED
                 && !damage.checkpoint().isNone())
-            || old.budget().counted() >= old.policy().get(Setting.MAX_RESTARTS);
+            || old.budget().counted() >= old.policy().get(Setting.MAX_RESTARTS)
+            || (event instanceof JobEvent.SettingsChanged
+                && old.budget().counted() > job.policy().get(Setting.MAX_RESTARTS));
     if (state.hasLevel(RuleLevel.SAFE_CHANGES)
         && upgrade.request().step().returnsTo() == 0
         && (waited || cannotRun)) {
