@@ -27,12 +27,15 @@ import org.junit.jupiter.api.Timeout;
  * Every command of whoever is woken at night, at a real cluster: during a checkpoint, while the
  * leader dies, with one coordinator down, and with no majority left.
  */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Timeout(value = 8, unit = TimeUnit.MINUTES)
 @Tag("full")
 class OnCallIT {
 
   /** More than the documented delay, because other work may slow this machine down. */
   private static final Duration NO_HANG = Duration.ofSeconds(30);
+
+  /** A submission waits this long for an election before it gives up. */
+  private static final Duration SUBMISSION_WAIT = Duration.ofMinutes(1);
 
   private static final int PEOPLE = 6;
 
@@ -87,7 +90,8 @@ class OnCallIT {
     CliResult answer = CliResult.at(cluster.cluster(), words);
     Duration took = Duration.ofNanos(System.nanoTime() - begun);
     longest.accumulateAndGet(took.toMillis(), Math::max);
-    assertTrue(took.compareTo(NO_HANG) < 0, command + " took " + took);
+    Duration limit = command.startsWith("job submit") ? SUBMISSION_WAIT.plus(NO_HANG) : NO_HANG;
+    assertTrue(took.compareTo(limit) < 0, command + " took " + took);
     return answer;
   }
 
