@@ -113,7 +113,7 @@ public final class ConfigFile {
       refuseNoBreakSpace(name, text);
       String line = e.getProblemMark() == null ? "" : ":" + (e.getProblemMark().getLine() + 1);
       throw new ConfigException(name + line + ": not YAML: " + ConfigNode.oneLine(e.getProblem()));
-    } catch (YAMLException e) {
+    } catch (YAMLException | IllegalArgumentException e) { // The second is for some malformed tags.
       throw new ConfigException(
           name
               + ": not YAML: "
