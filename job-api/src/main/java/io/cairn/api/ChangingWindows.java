@@ -231,7 +231,11 @@ final class ChangingWindows<T, A> {
   private void emit(int index, long end, Results<A> results) throws Exception {
     if (has(index, end)) {
       Pane<A> window = panes.get(index).window(end);
-      long start = Math.max(window.start(), before(index).firstRecord(windows(index)));
+      // A session begins with its first record, and may outlast the cuts that the key has stored.
+      long start =
+          windows(index).areSessions()
+              ? window.start()
+              : Math.max(window.start(), before(index).start());
       results.emit(new Pane<>(start, end, window.value()));
     }
   }
@@ -252,9 +256,7 @@ final class ChangingWindows<T, A> {
   /** Returns when the key next needs a timer, or {@link Long#MAX_VALUE} if it needs none. */
   long nextDue(long after) {
     long next = nextOfPanes(after);
-    return !hasEarlierPanes() && needsCuts(after)
-        ? Math.min(next, overAt(definitions, cuts))
-        : next;
+    return !hasEarlierPanes() && needsCuts(after) ? Math.min(next, cutsExpireAt()) : next;
   }
 
   private long nextOfPanes(long after) {
@@ -270,8 +272,15 @@ final class ChangingWindows<T, A> {
   }
 
   private boolean needsCuts(long now) {
-    return hasEarlierPanes()
-        || (now < overAt(definitions, cuts) && !cuts.equals(usualCuts(definitions)));
+    return hasEarlierPanes() || (now < cutsExpireAt() && !cuts.equals(usualCuts(definitions)));
+  }
+
+  /**
+   * Returns when the usual cuts can replace those of the key. They may be the later ones, if an old
+   * window of the key has outlasted a whole definition.
+   */
+  private long cutsExpireAt() {
+    return Math.max(overAt(definitions, cuts), overAt(definitions, usualCuts(definitions)));
   }
 
   /** Writes the changes to the keyed state. */

@@ -187,6 +187,45 @@ class ChangeExamplesTest {
             622L));
   }
 
+  /**
+   * Returns a state in which the key has skipped a definition. Its hour lasts until minute 720,
+   * while a key without records has begun a window of five hours, which lasts until minute 840.
+   */
+  private Path withSkippedDefinition() throws Exception {
+    Path second = directory.resolve("second");
+    try (var run = counts(tumbling(ofHours(5)))) {
+      run.restore(saved(counts(tumbling(ofHours(1))), 670L));
+      run.timeReaches(at(700));
+      run.save(second);
+    }
+    return second;
+  }
+
+  @Test
+  void aWindowKeepsItsStartIfItsKeyHasSkippedADefinition() throws Exception {
+    try (var run = counts(sliding(ofHours(5), ofHours(1)))) {
+      run.restore(withSkippedDefinition());
+      run.process(790L);
+      run.timeReaches(at(1_100));
+      assertEquals(
+          "[660..720: 1, 720..840: 1, 720..900: 1, 720..960: 1, 720..1020: 1, 780..1080: 1]",
+          run.emitted().toString());
+    }
+  }
+
+  @Test
+  void aLongSessionKeepsItsStartIfItsKeyHasSkippedADefinition() throws Exception {
+    try (var run = counts(session(ofHours(2)))) {
+      run.restore(withSkippedDefinition());
+      for (long minute = 730; minute <= 1_330; minute += 100) {
+        run.timeReaches(at(minute));
+        run.process(minute);
+      }
+      run.timeReaches(Long.MAX_VALUE);
+      assertEquals(List.of("660..720: 1", "730..1450: 7"), run.emitted());
+    }
+  }
+
   @Test
   void aRecordWithAWrongDateDoesNotPostponeTheChange() throws Exception {
     assertEquals(
