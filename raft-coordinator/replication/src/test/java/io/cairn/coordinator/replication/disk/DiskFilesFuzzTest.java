@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.cairn.encoding.format.NewerFormatException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -13,8 +14,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * Whatever stands in the small files beside the Raft log, it is read, or it is one {@link
- * DamageException} that names the file. The checksums are made right here.
+ * Whatever stands in the small files beside the Raft log, it is read, or it is refused as damaged
+ * or as newer, with a message that names the file. The checksums are made right here.
  */
 final class DiskFilesFuzzTest {
   private static final int SLOT_CHECKED_BYTES = 32;
@@ -37,8 +38,8 @@ final class DiskFilesFuzzTest {
       VoteFile.Vote read = VoteFile.read(file);
       VoteFile.write(file, read);
       assertEquals(read, VoteFile.read(file));
-    } catch (DamageException damage) {
-      mustName(file, damage);
+    } catch (DamageException | NewerFormatException refusal) {
+      mustName(file, refusal);
     }
   }
 
@@ -66,8 +67,8 @@ final class DiskFilesFuzzTest {
     try (LogWatermark read = LogWatermark.open(file)) {
       mark = read.mark();
       read.record(7, 3);
-    } catch (DamageException damage) {
-      mustName(file, damage);
+    } catch (DamageException | NewerFormatException refusal) {
+      mustName(file, refusal);
       return;
     }
     try (LogWatermark again = LogWatermark.open(file)) {
@@ -103,8 +104,8 @@ final class DiskFilesFuzzTest {
     }
   }
 
-  private static void mustName(Path file, DamageException damage) {
-    assertTrue(String.valueOf(damage.getMessage()).contains(file.toString()), damage::getMessage);
+  private static void mustName(Path file, Exception refusal) {
+    assertTrue(String.valueOf(refusal.getMessage()).contains(file.toString()), refusal::getMessage);
   }
 
   private static byte[] after(String magic, byte[] bytes) {
