@@ -71,7 +71,10 @@ final class SnapshotFormatsFuzzTest {
         out.write(segment, 0, segment.length);
       }
       int entries = new SegmentVerifier(store).verify(PATH);
-      assertTrue(entries * (long) SegmentFormat.FOOTER_ENTRY_BYTES <= segment.length);
+      boolean open =
+          new String(segment, StandardCharsets.ISO_8859_1).startsWith(SegmentFormat.OPEN_MAGIC);
+      long each = SegmentFormat.ENTRY_HEADER_BYTES + (open ? 0 : SegmentFormat.FOOTER_ENTRY_BYTES);
+      assertTrue(entries * each <= segment.length, entries + " entries");
     } catch (CorruptSnapshotException corrupt) {
       assertTrue(corrupt.getMessage().contains(PATH), corrupt::getMessage);
     }
