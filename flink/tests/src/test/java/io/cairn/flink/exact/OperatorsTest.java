@@ -142,6 +142,7 @@ final class OperatorsTest {
     Job job =
         FlinkProgram.of(
                 env -> {
+                  env.enableCheckpointing(1_000);
                   env.fromSequence(0, 9).map(new FullDisk());
                   env.execute();
                 })
