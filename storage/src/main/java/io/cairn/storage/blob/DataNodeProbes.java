@@ -1,5 +1,6 @@
 package io.cairn.storage.blob;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
@@ -233,6 +234,7 @@ final class DataNodeProbes {
     private volatile boolean passed;
     private volatile boolean failed;
     private volatile boolean ended;
+    private volatile Closeable reservation = () -> {};
 
     Probe(DatanodeInfo node) {
       this.node = node;
@@ -255,10 +257,24 @@ final class DataNodeProbes {
         LOG.debug("the test of the DataNode {} has ended", node, e);
       } finally {
         ended = true;
+        release();
         if (cleanup != null) {
           cleanup.abort();
         }
         files.values().remove(this);
+      }
+    }
+
+    /**
+     * Gives the block back. The NameNode reserves space on each DataNode that it has offered, until
+     * that one reports the block. Deleting the file frees nothing, so some hundred tests would make
+     * a small cluster refuse all writes for minutes.
+     */
+    private void release() {
+      try {
+        reservation.close();
+      } catch (IOException e) {
+        LOG.debug("the block of a test of the DataNode {} was not given back", node, e);
       }
     }
 
@@ -270,6 +286,7 @@ final class DataNodeProbes {
       }
       LocatedBlock offered = nameNode.allocate(List.of(), List.of(node));
       allocated = true;
+      reservation = () -> nameNode.abandon(offered);
       int at =
           Stream.of(offered.getLocations())
               .map(DatanodeInfo::getXferAddr)

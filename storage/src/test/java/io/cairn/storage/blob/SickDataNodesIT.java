@@ -254,6 +254,29 @@ class SickDataNodesIT {
     }
   }
 
+  @Test
+  void testsLeaveNoSpaceReservedAtTheNameNode() throws IOException {
+    Map<Long, PipelineListener> files = new ConcurrentHashMap<>();
+    URI uri = hdfs.uri(root);
+    try (HadoopClient client = new HadoopClient(uri, new Configuration(), files, true)) {
+      DataNodeProbes probes = new DataNodeProbes(client, new Path(uri), files, BAD, Runnable::run);
+      List<DatanodeInfo> all = List.of(hdfs.servers().getFileSystem().getDataNodeStats());
+      int before = reservedBlocks(all);
+      var unused = probes.compare(all, true);
+      int after = reservedBlocks(all);
+      assertTrue(after <= before, after + " blocks are reserved, and there were " + before);
+    }
+  }
+
+  private static int reservedBlocks(List<DatanodeInfo> nodes) throws IOException {
+    var manager = hdfs.servers().getNamesystem().getBlockManager().getDatanodeManager();
+    int sum = 0;
+    for (DatanodeInfo node : nodes) {
+      sum += manager.getDatanode(node).getBlocksScheduled();
+    }
+    return sum;
+  }
+
   private void assertAvoided(DataNode victim, String first) throws IOException {
     assertEquals(
         List.of("DataNode " + victim.getDatanodeId().getXferAddr()),
