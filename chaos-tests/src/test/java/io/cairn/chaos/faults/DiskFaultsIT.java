@@ -106,6 +106,11 @@ class DiskFaultsIT {
           Path raft = cluster.directory(victim).resolve("raft");
           Files.move(raft, raft.resolveSibling("raft.damaged-" + turn));
           restart(cluster, victim);
+          // The next loss would cost the majority if it came before this replica may vote.
+          Await.until(
+              FaultyCluster.BOUND,
+              () -> !Files.exists(raft.resolve("rebuilding")),
+              () -> victim + " may vote again");
         }
       }
       flights.assertUnharmed();
