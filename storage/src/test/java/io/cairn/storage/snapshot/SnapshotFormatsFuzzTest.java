@@ -73,8 +73,8 @@ final class SnapshotFormatsFuzzTest {
       int entries = new SegmentVerifier(store).verify(PATH);
       boolean open =
           new String(segment, StandardCharsets.ISO_8859_1).startsWith(SegmentFormat.OPEN_MAGIC);
-      long each = SegmentFormat.ENTRY_HEADER_BYTES + (open ? 0 : SegmentFormat.FOOTER_ENTRY_BYTES);
-      assertTrue(entries * each <= segment.length, entries + " entries");
+      int each = SegmentFormat.ENTRY_HEADER_BYTES + (open ? 0 : SegmentFormat.FOOTER_ENTRY_BYTES);
+      assertTrue(entries * (long) each <= segment.length, entries + " entries");
     } catch (CorruptSnapshotException corrupt) {
       assertTrue(corrupt.getMessage().contains(PATH), corrupt::getMessage);
     }
