@@ -5,7 +5,10 @@ import java.util.TreeSet;
 
 /** The transitions of docs/internals/state-machines.md that are entered; a dash is "not there". */
 final class EnteredTransitions {
-  static final Set<String> ALL = new TreeSet<>();
+  /** A thousand random walks may miss these, so {@link SafeChangesTest} has examples of them. */
+  static final Set<String> RARE = Set.of("job SUBMITTED->FAILED");
+
+  static final Set<String> ALL = new TreeSet<>(RARE);
 
   static {
     machine(

@@ -68,7 +68,9 @@ class RandomWalkTest {
     log.counts().forEach((transition, count) -> System.out.println(count + " " + transition));
     assertNone(
         log.counts().keySet(), EnteredTransitions.ALL, "transitions that EnteredTransitions lacks");
-    assertNone(EnteredTransitions.ALL, log.counts().keySet(), "transitions never reached");
+    Set<String> common = new TreeSet<>(EnteredTransitions.ALL);
+    common.removeAll(EnteredTransitions.RARE);
+    assertNone(common, log.counts().keySet(), "transitions never reached");
     assertNone(TransitionLog.allEvents(), log.accepted().keySet(), "events never accepted");
     assertEquals(FormatLevel.NEWEST, log.levels().size(), "events by level: " + log.levels());
   }

@@ -189,6 +189,7 @@ class SafeChangesTest extends VersionsFixture {
     cancel();
     assertEquals(new Outcome.Accepted(2), back(1, 1));
     assertTrue(scenario.state().existing(NEXT).spec().hasCodeOf(OLD));
+    assertEquals(JobStatus.SUBMITTED, scenario.state().existing(NEXT).status());
     withdraw(NEXT, 1);
     assertEquals(JobStatus.FAILED, scenario.state().existing(NEXT).status());
     assertTrue(scenario.state().existing(NEXT).spec().hasCodeOf(NEW));
