@@ -127,7 +127,7 @@ final class Commands {
     JobState last = jobs.named(spec.name());
     boolean older = world.chance(0.15) && (last == null || !last.draining());
     RestoreWish wish = RestoreWish.continuing(List.of()).withOlder(older);
-    people.propose(new JobEvent.SubmitJob(request(), spec, wish));
+    people.propose(new JobEvent.SubmitJob(request(), operations.successor(spec), wish));
   }
 
   /** Submits a small job with a new name, which mostly runs only for a short time. */

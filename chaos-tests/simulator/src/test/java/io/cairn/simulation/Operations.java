@@ -142,8 +142,19 @@ final class Operations {
       boolean same = !mayBeRescaled(job);
       JobSpec wanted = same || world.chance(0.5) ? spec : at(spec, anyGraph());
       people.propose(
-          new JobEvent.SubmitJob("again-" + requests, wanted, RestoreWish.continuing(List.of())));
+          new JobEvent.SubmitJob(
+              "again-" + requests, successor(wanted), RestoreWish.continuing(List.of())));
     }
+  }
+
+  /**
+   * Returns the specification with which a name is continued. Each job that {@link #restore} begins
+   * has its own graph and settings, so those of an earlier one could rescale the newest.
+   */
+  JobSpec successor(JobSpec wanted) {
+    JobState last = jobs.named(RESTORED);
+    boolean fixed = wanted.name().equals(RESTORED) && last != null && !mayBeRescaled(last);
+    return fixed ? last.spec() : wanted;
   }
 
   static JobSpec at(JobSpec spec, Graph graph) {
