@@ -51,10 +51,10 @@ public final class ChainMachine implements Machine {
   private final Backlog backlog;
 
   /**
-   * Whether the chain has stopped reading. The unread records are in the chain's last snapshot, and
-   * are processed when the job restarts from that snapshot.
+   * The checkpoint at which the chain has stopped reading, or 0. The unread records are in its
+   * snapshot, and are processed when the job restarts from there.
    */
-  private boolean halted;
+  private long haltedAt;
 
   private Set<String> finishing = Set.of();
 
@@ -228,8 +228,8 @@ public final class ChainMachine implements Machine {
       head.step(now, wallMillis);
       time.step(wallMillis);
       int most = Math.min(budget, first.room());
-      boolean more = !halted;
-      if (halted) {
+      boolean more = !isHalted();
+      if (isHalted()) {
         // Read nothing. The unread records are processed when the job restarts from the last
         // snapshot.
       } else if (first.isDue()) {
@@ -246,11 +246,19 @@ public final class ChainMachine implements Machine {
         time.pass(now);
       }
       outputs.flushIfDue(now);
-      more |= !halted && first.isDue();
+      more |= !isHalted() && first.isDue();
       return more && !isBlocked() ? 0 : restNanos(now, wallMillis);
     } catch (Throwable e) { // User code may throw any Throwable.
       throw chain.blame().of(stages.get(0).task(), e);
     }
+  }
+
+  /**
+   * A later checkpoint ends the halt, because its barrier may have to wait for the unread records.
+   * That is so for the final checkpoint of a job whose input has ended during the cut.
+   */
+  private boolean isHalted() {
+    return haltedAt > 0 && haltedAt >= announced;
   }
 
   private void fireDue(TaskCode first) throws Exception {
@@ -332,7 +340,9 @@ public final class ChainMachine implements Machine {
     if (backlog.isEmpty()) {
       time.pass(outputs.now()); // The final watermark must precede the final barrier.
     }
-    halted |= holdsRecords && head.haltsAt(barrier.checkpointId());
+    if (holdsRecords && head.haltsAt(barrier.checkpointId())) {
+      haltedAt = barrier.checkpointId();
+    }
     for (int i = 0; i < stages.size(); i++) {
       int place = i;
       Task stage = stages.get(i);

@@ -23,6 +23,9 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A cut with which the job goes on elsewhere, while restored records are still to be read. */
@@ -31,10 +34,19 @@ class HaltedMachineTest {
   private static final Serializer<Long> LONGS = Serializers.longs();
   private static final InFlightRecords.Origin ORIGIN =
       new InFlightRecords.Origin(0, "read", LONGS.schema());
+  private static final Barrier CUT = new Barrier(7, false, true);
+  private static final Barrier STOP = new Barrier(8, false, true, true);
 
+  private final List<Long> snapshots = new ArrayList<>();
   private final List<Long> read = new ArrayList<>();
   private final Queue<ChannelBuffer> come = new ArrayDeque<>();
   private final Lists state = new Lists();
+  private final InputChannel channel =
+      new InputChannel(new ChannelKey(1, 1, 0, 0, 1), new Arrivals());
+  private final ChainOutputs sender = new ChainOutputs(new EndlessRoom(), 1);
+  private ChainMachine machine;
+  private OutputPort port;
+  private long now;
 
   private final class Reader implements RecordCode<Long> {
     @Override
@@ -55,7 +67,7 @@ class HaltedMachineTest {
     public void close() {}
   }
 
-  private static final class Unseen implements TaskSnapshots {
+  private final class Snapshots implements TaskSnapshots {
     @Override
     public void reached(long checkpointId) {}
 
@@ -63,7 +75,9 @@ class HaltedMachineTest {
     public void prepared() {}
 
     @Override
-    public void begin(long checkpointId, Alignment alignment, CompletableFuture<Void> outside) {}
+    public void begin(long checkpointId, Alignment alignment, CompletableFuture<Void> outside) {
+      snapshots.add(checkpointId);
+    }
   }
 
   private final class Arrivals implements InputChannel.Listener {
@@ -94,8 +108,8 @@ class HaltedMachineTest {
     return new InFlightRecords(ORIGIN, sent.remove());
   }
 
-  @Test
-  void whatIsNotReadYetIsReadOnlyWhereTheJobGoesOn() throws Exception {
+  @BeforeEach
+  void readSomeRecords() throws Exception {
     Reader code = new Reader();
     Task stage =
         new Task(
@@ -103,11 +117,10 @@ class HaltedMachineTest {
             code,
             List.of(new TaskOutput<Long>(Optional.empty(), List.of(), List.of(), Map.of())),
             state,
-            new Unseen());
+            new Snapshots());
     Backlog backlog = new Backlog();
     backlog.add(0, records(), LONGS, code, number -> true);
-    InputChannel channel = new InputChannel(new ChannelKey(1, 1, 0, 0, 1), new Arrivals());
-    ChainMachine machine =
+    machine =
         ChainMachine.ofInputs(
             List.of(stage),
             List.of(new ChainMachine.Input<>(channel, LONGS, code, ORIGIN)),
@@ -116,27 +129,66 @@ class HaltedMachineTest {
             new ChainMachine.Ends(backlog, new ChainOutputs(new EndlessRoom(), 1)));
     machine.open();
     machine.running();
-    long rest = machine.step(0, 0, 3);
-    assertEquals(0, rest);
+    assertEquals(0, machine.step(0, 0, 3));
     assertEquals(List.of(0L, 1L), read.subList(0, 2));
-    int before = read.size();
+    port = sender.open(OutputChannel.within(channel));
+  }
 
-    ChainOutputs sender = new ChainOutputs(new EndlessRoom(), 1);
-    sender.open(OutputChannel.within(channel)).barrier(new Barrier(7, false));
-    sender.flush();
-    machine.arrived(0, come.remove());
-    machine.obey(
-        new Control(
-            CheckpointView.NOTHING.next(6, List.of(7L)),
-            List.of(new Barrier(7, false, true)),
-            0,
-            false,
-            new TreeMap<>(Map.of(7L, 0L))),
-        1);
-    for (int now = 2; now < 10; now++) {
-      machine.step(now, 0, 3);
-    }
+  @Test
+  void whatIsNotReadYetIsReadOnlyWhereTheJobGoesOn() throws Exception {
+    int before = read.size();
+    trigger(CUT);
+    deliver(CUT);
+    steps();
     assertEquals(before, read.size(), "records that are read again elsewhere");
     assertEquals(RECORDS - before, InFlightRecords.records(state, LONGS).size());
+  }
+
+  @Test
+  void aJobThatIsStoppedDuringTheCutReadsOnAndTakesItsSavepoint() throws Exception {
+    trigger(CUT);
+    deliver(CUT);
+    steps();
+    trigger(STOP);
+    deliver(STOP);
+    steps();
+    assertEquals(List.of(7L, 8L), snapshots);
+    assertEquals(LongStream.range(0, RECORDS).boxed().toList(), read);
+  }
+
+  @Test
+  void aCutThatArrivesAfterALaterCheckpointHasBegunHaltsNothing() throws Exception {
+    trigger(CUT, STOP);
+    deliver(CUT);
+    steps();
+    deliver(STOP);
+    steps();
+    assertEquals(List.of(7L, 8L), snapshots);
+    assertEquals(LongStream.range(0, RECORDS).boxed().toList(), read);
+  }
+
+  /** Only the cut may be unaligned. */
+  private void trigger(Barrier... barriers) throws Exception {
+    List<Long> running = Stream.of(barriers).map(Barrier::checkpointId).toList();
+    machine.obey(
+        new Control(
+            CheckpointView.NOTHING.next(running.get(0) - 1, running),
+            List.of(barriers),
+            0,
+            false,
+            new TreeMap<>(Map.of(CUT.checkpointId(), 0L))),
+        ++now);
+  }
+
+  private void deliver(Barrier barrier) throws Exception {
+    port.barrier(new Barrier(barrier.checkpointId(), barrier.last()));
+    sender.flush();
+    machine.arrived(0, come.remove());
+  }
+
+  private void steps() throws Exception {
+    for (int i = 0; i < RECORDS; i++) {
+      machine.step(++now, 0, 3);
+    }
   }
 }

@@ -8,8 +8,9 @@ package io.cairn.agent.task.exchange;
  * @param last whether this is the job's final checkpoint; operators then see the end of their input
  *     before they take their snapshots
  * @param halts whether processing stops at this barrier. If so, sources emit nothing after the
- *     barrier. An operator chain also stops reading if its snapshot holds in-flight records. This
- *     flag is not serialized: every task learns it from the coordinator.
+ *     barrier. An operator chain also stops reading if its snapshot holds in-flight records, until
+ *     a later checkpoint begins. This flag is not serialized: every task learns it from the
+ *     coordinator.
  * @param savepoint whether a user has asked for the checkpoint as a savepoint. This flag is not
  *     serialized either.
  */
