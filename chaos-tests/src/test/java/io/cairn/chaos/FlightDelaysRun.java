@@ -50,6 +50,8 @@ final class FlightDelaysRun implements AutoCloseable {
   /** An endless job reads slowly, to leave the processors to what the test examines. */
   private static final long FLIGHTS_PER_SECOND_ENDLESS = 500;
 
+  private static final long FLIGHTS_PER_SECOND_IN_A_HURRY = 50_000;
+
   private static final long SLOW_UPLOAD_BYTES_PER_SECOND = 60_000;
 
   /** Takes a checkpoint every two seconds. */
@@ -63,6 +65,7 @@ final class FlightDelaysRun implements AutoCloseable {
   private final long repeat;
   private final JobSubmission.Policy policy;
   private final URI output;
+  private long flightsPerSecond;
   private JobHandle job;
 
   private FlightDelaysRun(
@@ -72,6 +75,7 @@ final class FlightDelaysRun implements AutoCloseable {
     this.repeat = repeat;
     this.policy = policy;
     this.output = output;
+    this.flightsPerSecond = repeat == ENDLESS ? FLIGHTS_PER_SECOND_ENDLESS : FLIGHTS_PER_SECOND;
   }
 
   /** Starts the processes and submits the job. */
@@ -118,9 +122,32 @@ final class FlightDelaysRun implements AutoCloseable {
       long repeat,
       JobSubmission.Policy policy)
       throws Exception {
+    return begun(planned(plan, surroundings, jar, repeat, policy));
+  }
+
+  /** Starts a run that reads as slowly as an endless one, until {@link #hurryToTheEnd}. */
+  static FlightDelaysRun startSlowly(
+      ClusterPlan plan,
+      Surroundings surroundings,
+      Path jar,
+      long repeat,
+      JobSubmission.Policy policy)
+      throws Exception {
+    FlightDelaysRun run = planned(plan, surroundings, jar, repeat, policy);
+    run.flightsPerSecond = FLIGHTS_PER_SECOND_ENDLESS;
+    return begun(run);
+  }
+
+  private static FlightDelaysRun planned(
+      ClusterPlan plan,
+      Surroundings surroundings,
+      Path jar,
+      long repeat,
+      JobSubmission.Policy policy)
+      throws Exception {
     LocalCluster cluster = LocalCluster.create(plan, surroundings, System.out::println);
     URI output = cluster.directory().resolve("output").toUri();
-    return begun(new FlightDelaysRun(cluster, jar, repeat, policy, output));
+    return new FlightDelaysRun(cluster, jar, repeat, policy, output);
   }
 
   private static FlightDelaysRun begun(FlightDelaysRun run) throws Exception {
@@ -144,6 +171,14 @@ final class FlightDelaysRun implements AutoCloseable {
     submit(new Restore("", List.of()), parallelism);
   }
 
+  /** Cancels the job, and lets a successor read the rest of the input as fast as it can. */
+  void hurryToTheEnd() throws IOException, InterruptedException {
+    job.cancel();
+    flightsPerSecond = FLIGHTS_PER_SECOND_IN_A_HURRY;
+    continueAt(PARALLELISM);
+    awaitFinished();
+  }
+
   private void submit(Restore restore, int parallelism) throws IOException, InterruptedException {
     Map<String, String> arguments =
         Map.of(
@@ -151,9 +186,7 @@ final class FlightDelaysRun implements AutoCloseable {
             "output", output.toString(),
             "repeat", String.valueOf(repeat),
             "parallelism", String.valueOf(parallelism),
-            "ratePerSecond",
-                String.valueOf(
-                    repeat == ENDLESS ? FLIGHTS_PER_SECOND_ENDLESS : FLIGHTS_PER_SECOND));
+            "ratePerSecond", String.valueOf(flightsPerSecond));
     JobSubmission submission =
         new JobSubmission(
             jar, FlightDelays.class.getName(), FlightDelays.NAME, arguments, policy, restore);

@@ -37,7 +37,7 @@ class UpgradeIT {
   /** Names a directory with one for each release, which has its jars and its format level. */
   private static final String RELEASES = "cairn.older.releases";
 
-  /** The job has to last until the last process is replaced. */
+  /** The input takes 20 minutes, and so lasts until the last process is replaced. */
   private static final long REPEAT = 30;
 
   private static final JobSubmission.Policy FREQUENT =
@@ -57,17 +57,17 @@ class UpgradeIT {
     TwoReleases releases = new TwoReleases(release);
     ClusterPlan plan = ClusterPlan.small("upgrade", ClusterPlan.Store.FILE, false);
     try (FlightDelaysRun run =
-        FlightDelaysRun.start(
+        FlightDelaysRun.startSlowly(
             plan, releases, releases.examples(), REPEAT, FlightDelaysRun.PERIODIC)) {
       int restarts = upgradeAllButC3(releases, run, levelOf(release));
       upgradeC3(releases, run);
 
-      awaitExactOutput(run);
       assertEquals(List.of(), lost(run), "no checkpoint is lost");
       long attempts = run.job().attempt();
       assertTrue(
           attempts <= 1 + restarts,
           attempts + " attempts for " + restarts + " agents that were replaced");
+      awaitExactOutput(run);
     }
   }
 
@@ -82,7 +82,7 @@ class UpgradeIT {
     TwoReleases releases = new TwoReleases(release);
     ClusterPlan plan = ClusterPlan.small("frequent", ClusterPlan.Store.HDFS, false);
     try (FlightDelaysRun run =
-            FlightDelaysRun.start(plan, releases, releases.examples(), REPEAT, FREQUENT);
+            FlightDelaysRun.startSlowly(plan, releases, releases.examples(), REPEAT, FREQUENT);
         BlobStore store =
             BlobStores.open(URI.create(run.cluster().store()), run.cluster().hadoopSettings())) {
       String job = "jobs/" + run.job().id();
@@ -146,7 +146,7 @@ class UpgradeIT {
   }
 
   private static void awaitExactOutput(FlightDelaysRun run) throws Exception {
-    run.awaitFinished();
+    run.hurryToTheEnd();
     assertTrue(run.verdict().exact(), run.verdict().summary() + " " + run.verdict().first());
   }
 
