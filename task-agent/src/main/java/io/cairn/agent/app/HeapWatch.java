@@ -48,6 +48,12 @@ final class HeapWatch implements AutoCloseable {
   /** Neither a hanging disk nor a full pipe delays the exit for longer than this. */
   private static final long LAST_WORDS_MILLIS = 5_000;
 
+  // The reserve must free whole regions of G1, each of which has at most a 1,024th of the heap.
+  private static final int RESERVE_DIVISOR = 512;
+  private static final long LEAST_RESERVE_BYTES = 2 << 20;
+  private static final long MOST_RESERVE_BYTES = 64 << 20;
+  private static final int ARRAY_HEADER_BYTES = 64;
+
   private static final String[] MESSAGES = {"Java heap space", "GC overhead limit"};
 
   /**
@@ -82,6 +88,9 @@ final class HeapWatch implements AutoCloseable {
   private volatile int exhaustedLooks;
   private volatile boolean fatal;
   private volatile boolean closed;
+
+  @SuppressWarnings("UnusedVariable") // It only takes up room until the process halts.
+  private volatile byte @Nullable [] reserve;
 
   // Each of these fields is used by one thread only.
   private int fullLooks;
@@ -156,6 +165,9 @@ final class HeapWatch implements AutoCloseable {
    * @param lastWords records why the process ends, and must allocate nothing
    */
   void start(Runnable lastWords) {
+    long share = Runtime.getRuntime().maxMemory() / RESERVE_DIVISOR;
+    long bytes = Math.min(MOST_RESERVE_BYTES, Math.max(LEAST_RESERVE_BYTES, share));
+    reserve = new byte[(int) bytes - ARRAY_HEADER_BYTES];
     // The first use of a class allocates memory.
     boolean unused = isOfHeap(new OutOfMemoryError()) || tryToAllocate(1);
     int unusedLooks = looksIn(LOOK_MILLIS);
@@ -174,7 +186,7 @@ final class HeapWatch implements AutoCloseable {
                   });
               if (fatal) {
                 lastWords.run();
-                Runtime.getRuntime().halt(ExitCode.NEEDS_RESTART);
+                halt();
               }
             });
     trials.start();
@@ -188,8 +200,17 @@ final class HeapWatch implements AutoCloseable {
       pause();
     }
     if (fatal) {
-      Runtime.getRuntime().halt(ExitCode.NEEDS_RESTART);
+      halt();
     }
+  }
+
+  /**
+   * Frees the reserve first. With G1, even a halt does not end the process while other threads ask
+   * for one full collection after another, and that can go on for minutes.
+   */
+  private void halt() {
+    reserve = null;
+    Runtime.getRuntime().halt(ExitCode.NEEDS_RESTART);
   }
 
   private void repeat(Runnable step) {
@@ -289,5 +310,6 @@ final class HeapWatch implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
+    reserve = null;
   }
 }
