@@ -254,6 +254,7 @@
                 <property name="slim" location="${project.build.directory}/slim-lib"/>
                 <basename property="rocksdb.file" file="${org.rocksdb:rocksdbjni:jar}"/>
                 <basename property="zstd.file" file="${com.github.luben:zstd-jni:jar}"/>
+                <basename property="snappy.file" file="${org.xerial.snappy:snappy-java:jar}"/>
                 <mkdir dir="${slim}"/>
                 <zip destfile="${slim}/${rocksdb.file}" modificationtime="2020-01-01T00:00">
                   <zipfileset src="${org.rocksdb:rocksdbjni:jar}" excludes="librocksdbjni-*"/>
@@ -263,6 +264,11 @@
                 <zip destfile="${slim}/${zstd.file}" modificationtime="2020-01-01T00:00">
                   <zipfileset src="${com.github.luben:zstd-jni:jar}"
                       includes="META-INF/**,com/**,*.class,linux/amd64/*,linux/aarch64/*"/>
+                </zip>
+                <zip destfile="${slim}/${snappy.file}" modificationtime="2020-01-01T00:00">
+                  <zipfileset src="${org.xerial.snappy:snappy-java:jar}" excludes="**/native/**"/>
+                  <zipfileset src="${org.xerial.snappy:snappy-java:jar}"
+                      includes="**/native/Linux/x86_64/*,**/native/Linux/aarch64/*"/>
                 </zip>
               </target>
             </configuration>

@@ -36,6 +36,7 @@
         <!-- The POM repacks these into slim-lib, without the native code of other platforms. -->
         <exclude>org.rocksdb:rocksdbjni</exclude>
         <exclude>com.github.luben:zstd-jni</exclude>
+        <exclude>org.xerial.snappy:snappy-java</exclude>
       </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

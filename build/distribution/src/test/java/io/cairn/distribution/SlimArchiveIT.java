@@ -41,8 +41,8 @@ class SlimArchiveIT {
   static void unpack() throws Exception {
     cairn = Installation.unpack(Installation.slimArchive(), scratch);
     try (Stream<Path> files = Files.walk(cairn.directory())) {
-      unpackedBytes =
-          files.filter(Files::isRegularFile).mapToLong(one -> one.toFile().length()).sum();
+      // The directories count too, as they do for 'du' in the image.
+      unpackedBytes = files.mapToLong(one -> one.toFile().length()).sum();
     }
   }
 
@@ -97,6 +97,11 @@ class SlimArchiveIT {
     assertEquals(
         List.of("linux/aarch64", "linux/amd64"),
         natives("zstd-jni-").stream().map(name -> name.replaceFirst("/[^/]*$", "")).toList());
+    assertEquals(
+        List.of(
+            "org/xerial/snappy/native/Linux/aarch64/libsnappyjava.so",
+            "org/xerial/snappy/native/Linux/x86_64/libsnappyjava.so"),
+        natives("snappy-java-"));
   }
 
   private static List<String> natives(String library) throws IOException {
