@@ -61,6 +61,9 @@ public final class ChainMachine implements Machine {
   /** The newest checkpoint of which the coordinator has told the chain. */
   private long announced;
 
+  /** The newest such checkpoint that may not become unaligned. */
+  private long announcedAligned;
+
   private ChainMachine(
       List<Task> stages,
       Chain chain,
@@ -209,7 +212,12 @@ public final class ChainMachine implements Machine {
   public void obey(Control control, long now) throws TaskException {
     guarded(stages.get(0), () -> head.obey(control, now));
     finishing = control.finishing();
-    control.triggers().forEach(barrier -> announced = Math.max(announced, barrier.checkpointId()));
+    for (Barrier barrier : control.triggers()) {
+      announced = Math.max(announced, barrier.checkpointId());
+      if (!control.alignmentTimeouts().containsKey(barrier.checkpointId())) {
+        announcedAligned = Math.max(announcedAligned, barrier.checkpointId());
+      }
+    }
     if (control.completed() > 0) {
       for (Task stage : stages) {
         guarded(stage, () -> stage.code().completed(control.completed()));
@@ -254,11 +262,11 @@ public final class ChainMachine implements Machine {
   }
 
   /**
-   * A later checkpoint ends the halt, because its barrier may have to wait for the unread records.
-   * That is so for the final checkpoint of a job whose input has ended during the cut.
+   * A later aligned checkpoint ends the halt, because its barrier waits behind the unread records.
+   * An example is the final checkpoint of a job whose input has ended during the cut.
    */
   private boolean isHalted() {
-    return haltedAt > 0 && haltedAt >= announced;
+    return haltedAt > 0 && haltedAt >= announcedAligned;
   }
 
   private void fireDue(TaskCode first) throws Exception {

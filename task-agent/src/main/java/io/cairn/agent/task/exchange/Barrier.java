@@ -9,7 +9,7 @@ package io.cairn.agent.task.exchange;
  *     before they take their snapshots
  * @param halts whether processing stops at this barrier. If so, sources emit nothing after the
  *     barrier. An operator chain also stops reading if its snapshot holds in-flight records, until
- *     a later checkpoint begins. This flag is not serialized: every task learns it from the
+ *     a later aligned checkpoint begins. This flag is not serialized: every task learns it from the
  *     coordinator.
  * @param savepoint whether a user has asked for the checkpoint as a savepoint. This flag is not
  *     serialized either.
