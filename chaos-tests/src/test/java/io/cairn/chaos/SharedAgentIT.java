@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,7 +99,9 @@ class SharedAgentIT {
       run.startJob();
       JobHandle guilty = submit(run, habit);
       guilty.set("cancellationTimeoutMillis", 1);
-      AtomicBoolean cancel = new AtomicBoolean(habit.equals("stuck"));
+      // A fourth restart could arrive just after the job has been held, and would release it.
+      AtomicInteger restartsLeft = new AtomicInteger(habit.equals("stuck") ? 3 : 0);
+      AtomicBoolean cancel = new AtomicBoolean(true);
       Await.until(
           Duration.ofMinutes(8),
           () -> {
@@ -108,10 +111,12 @@ class SharedAgentIT {
               Pods.awaitAlarm(cluster, "agent-killed " + agent + ": " + what + ".*");
               cluster.kill("c1");
               cluster.restart("c1");
-              cancel.set(habit.equals("stuck"));
+              cancel.set(true);
             }
             JobInfo job = guilty.info();
-            if (job.state().equals("RUNNING") && cancel.getAndSet(false)) {
+            if (job.state().equals("RUNNING")
+                && cancel.getAndSet(false)
+                && restartsLeft.getAndDecrement() > 0) {
               run.cairn("job", "restart", habit, "--yes");
             }
             return job.state().equals("HELD") && cluster.dead().isEmpty();
