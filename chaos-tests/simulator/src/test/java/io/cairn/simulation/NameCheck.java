@@ -49,6 +49,9 @@ final class NameCheck {
   /** How often users have consented that each history goes back. */
   private final Map<Long, Integer> consents = new HashMap<>();
 
+  /** The older states to which users have taken each history back. */
+  private final Map<Long, Set<Long>> olderBegins = new HashMap<>();
+
   NameCheck(World world) {
     this.world = world;
   }
@@ -75,6 +78,11 @@ final class NameCheck {
   /** Returns the checkpoint from which a job began, or 0. */
   long beginOf(long job) {
     return begins.get(job);
+  }
+
+  /** Returns whether a job began from an older state that a user has accepted. */
+  boolean beganFromOlder(long job) {
+    return olderBegins.getOrDefault(historyOf(job), Set.of()).contains(beginOf(job));
   }
 
   void observe(Event event, Outcome outcome, ClusterState before, ClusterState after) {
@@ -180,6 +188,9 @@ final class NameCheck {
     firstOf.put(job.id().value(), first);
     if (goesBack && continues) {
       mayGoBack(job.id().value());
+      olderBegins
+          .computeIfAbsent(first.id().value(), history -> new HashSet<>())
+          .add(SavepointMoves.idsBegin(job).value());
     }
     begins.put(job.id().value(), SavepointMoves.idsBegin(job).value());
     present.put(name, first);

@@ -95,7 +95,10 @@ final class Outputs {
     }
     world.count("sink commits");
     Violation.unless(
-        !rolledBack.contains(transaction),
+        !rolledBack.contains(transaction)
+            || world.exempt(
+                Exemption.ROLLED_BACK_SAVEPOINT,
+                names.beganFromOlder(job) && output.checkpoint() <= names.beginOf(job)),
         "job %d commits %s, which a restart has rolled back",
         job,
         output);
