@@ -145,7 +145,21 @@ public final class ChangeRun {
     must(upgrade);
     bed.pass(Duration.ofMillis(random.nextInt(3_000)));
     List<String> rollback = command("rollback", "--yes");
-    noteConsent(rollback, must(rollback), present, Trouble.NONE);
+    Testbed.Result result = cairn(rollback);
+    if (result.exitCode() != 0) {
+      // The upgrade was faster, and a new operator has state that only a consent may drop.
+      JobInfo.Upgrade last = job().upgrade();
+      require(
+          result.text().contains("unfinished work")
+              && deployed().equals(next)
+              && (last == null || !last.inProgress()),
+          "an upgrade in progress is not withdrawn");
+      Version old = present;
+      present = next;
+      change(rollback, old);
+      return;
+    }
+    noteConsent(rollback, result, present, Trouble.NONE);
     tally.add("rollbacks during an upgrade");
     requireRunning();
   }
