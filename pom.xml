@@ -6,7 +6,7 @@
 
   <groupId>io.cairn</groupId>
   <artifactId>cairn</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Cairn</name>
   <description>A stream processor whose jobs keep running when a coordinator dies.</description>

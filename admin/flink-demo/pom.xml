@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.cairn</groupId>
     <artifactId>cairn-dependencies</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0-SNAPSHOT</version>
     <relativePath>../../build/dependencies/pom.xml</relativePath>
   </parent>
   <artifactId>cairn-flink-demo</artifactId>

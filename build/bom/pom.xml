@@ -7,7 +7,7 @@
   <!-- No parent: whoever imports this wants the versions of Cairn, and of nothing else. -->
   <groupId>io.cairn</groupId>
   <artifactId>cairn-bom</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Cairn: bom</name>
   <description>The versions of what jobs are built and tested with.</description>

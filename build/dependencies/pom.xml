@@ -15,7 +15,7 @@
   <parent>
     <groupId>io.cairn</groupId>
     <artifactId>cairn</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>cairn-dependencies</artifactId>

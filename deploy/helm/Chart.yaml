@@ -2,6 +2,6 @@ apiVersion: v2
 name: cairn
 description: A stream processor whose jobs keep running when a coordinator dies
 type: application
-version: 0.7.0
-appVersion: 0.7.0
+version: 0.8.0-SNAPSHOT
+appVersion: 0.8.0-SNAPSHOT
 kubeVersion: ">=1.27.0-0"

@@ -18,4 +18,4 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: cairn
 resources: [coordinators.yaml, agents.yaml, network-policies.yaml]
-images: [{name: cairn, newName: registry.example/cairn, newTag: 0.7.0}]
+images: [{name: cairn, newName: registry.example/cairn, newTag: 0.8.0-SNAPSHOT}]
