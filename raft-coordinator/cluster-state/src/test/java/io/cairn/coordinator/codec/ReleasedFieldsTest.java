@@ -28,7 +28,7 @@ class ReleasedFieldsTest {
    * The highest level whose fields are frozen. When you raise it, add the lines that the test asks
    * for.
    */
-  static final int RELEASED_LEVEL = 14;
+  static final int RELEASED_LEVEL = 15;
 
   private final Schema schema = SchemaBuilder.stored();
 
