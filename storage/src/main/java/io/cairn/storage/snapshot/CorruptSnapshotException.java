@@ -37,7 +37,20 @@ public final class CorruptSnapshotException extends IOException {
     this.offset = offset;
   }
 
-  /** Returns the path of the damaged file. */
+  private CorruptSnapshotException(String message) {
+    super(message);
+    this.file = "";
+    this.offset = 0;
+  }
+
+  /** Returns the exception for a snapshot whose files are intact, but are not all that it needs. */
+  public static CorruptSnapshotException lacking(String task, String what) {
+    return new CorruptSnapshotException(
+        "incomplete snapshot of task %s: it lacks %s; use another checkpoint or savepoint"
+            .formatted(task, what));
+  }
+
+  /** Returns the path of the damaged file, or an empty text if a state is missing. */
   public String file() {
     return file;
   }

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.LiveFileMetaData;
@@ -68,6 +69,7 @@ final class BarrierCut {
   private final RocksDB db;
   private final Path directory;
   private final @Nullable Compactor compactor;
+  private final Step afterFlush;
   private final long lastSequence;
   private final long errorsBefore;
 
@@ -79,6 +81,13 @@ final class BarrierCut {
 
   private volatile long flushNanos;
 
+  /** Work that begins when the memtables have been flushed, and that the cut waits for. */
+  interface Step {
+    Step NONE = () -> CompletableFuture.completedFuture(null);
+
+    CompletableFuture<Void> begin() throws RocksDBException;
+  }
+
   /**
    * Starts a cut that includes all writes so far. The task's thread must call this right after it
    * has frozen the memtables.
@@ -86,7 +95,9 @@ final class BarrierCut {
    * @param directory the database's directory
    * @param compactor the database's compactor, or null if it has none
    */
-  BarrierCut(RocksDB db, Path directory, @Nullable Compactor compactor) throws RocksDBException {
+  BarrierCut(RocksDB db, Path directory, @Nullable Compactor compactor, Step afterFlush)
+      throws RocksDBException {
+    this.afterFlush = afterFlush;
     this.compactor = compactor;
     this.db = db;
     this.directory = directory;
@@ -108,6 +119,9 @@ final class BarrierCut {
       long begun = System.nanoTime();
       awaitFlushed();
       flushNanos = System.nanoTime() - begun;
+      for (CompletableFuture<Void> step = afterFlush.begin(); !step.isDone(); ) {
+        pause();
+      }
       db.disableFileDeletions();
       try {
         RocksDB.LiveFiles live = capture();
@@ -216,17 +230,20 @@ final class BarrierCut {
       if (polls % POLLS_PER_PROBE == 0) {
         probe();
       }
-      synchronized (this) {
-        checkNotCancelled();
-        try {
-          wait(POLL_MILLIS);
-        } catch (InterruptedException e) {
-          Thread.currentThread().interrupt();
-          throw new InterruptedIOException("interrupted while taking a snapshot of " + directory);
-        }
-      }
+      pause();
     }
     checkNotCancelled();
+  }
+
+  @SuppressWarnings("WaitNotInLoop") // The callers have the loops.
+  private synchronized void pause() throws InterruptedIOException {
+    checkNotCancelled();
+    try {
+      wait(POLL_MILLIS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted while taking a snapshot of " + directory);
+    }
   }
 
   /**

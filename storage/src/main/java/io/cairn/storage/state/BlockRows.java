@@ -3,25 +3,25 @@ package io.cairn.storage.state;
 import io.cairn.api.KeyGroupRange;
 import io.cairn.api.TaskBlocks;
 import io.cairn.storage.state.rows.CurrentKey;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@link TaskBlocks} in a task's RocksDB database. A <i>block</i> is an array of bytes
- * that the task stores independently of any record key. Blocks are numbered within a named
- * <i>series</i>.
+ * that the task stores independently of any record key. Blocks are numbered within a named {@link
+ * BlockSeries series}. A new series is placed in the first of the key groups that the task owns. In
+ * a rescale, the series moves with that key group.
  *
- * <p>Each block is one <i>row</i>, which is a key-value pair in RocksDB. The row has the same
- * layout as a value of keyed state. In place of the record key, it has the name of the series
- * followed by the block number (8 bytes, big-endian). A new series is placed in the first of the
- * key groups that the task owns. In a rescale, the series moves with that key group.
+ * <p>Removing blocks only writes a tombstone, because a snapshot in progress may still need their
+ * files. Those are {@linkplain #dropFiles dropped} at a later barrier.
  *
  * <p>Any thread may call {@link #get}. Only the task thread that owns the state store may call the
  * other methods.
@@ -33,43 +33,55 @@ final class BlockRows implements TaskBlocks, AutoCloseable {
   /** Readers hold the read lock, which keeps the database from being closed during a read. */
   private final ReadWriteLock open = new ReentrantReadWriteLock();
 
-  /**
-   * The key group of each existing series. After a rescale, a series may be in any of the task's
-   * key groups, not only in the first one.
-   */
-  private final Map<String, Integer> groups = new TreeMap<>();
+  /** Each series that has had blocks since the state was opened. */
+  private final Map<String, BlockSeries> all = new ConcurrentHashMap<>();
+
+  /** For some series, the number up to which the files of removed blocks may still exist. */
+  private final Map<String, Long> undropped = new HashMap<>();
 
   private boolean closed;
 
   BlockRows(StateFamily family, KeyGroupRange range) {
     this.family = family;
     this.range = range;
+    family.scan(
+        CurrentKey.groupPrefix(range.first()),
+        CurrentKey.groupPrefix(range.last() + 1),
+        false,
+        rows -> {
+          for (; rows.isValid(); rows.next()) {
+            BlockSeries.add(rows.key(), all);
+          }
+        });
   }
 
   @Override
   public SortedMap<String, Long> series() {
-    SortedMap<String, Long> found = new TreeMap<>();
-    byte[] until = CurrentKey.groupPrefix(range.last() + 1);
-    byte[] from = CurrentKey.groupPrefix(range.first());
-    for (SortedMap<byte[], byte[]> next = family.firstRows(from, until, 1); !next.isEmpty(); ) {
-      ByteBuffer key = ByteBuffer.wrap(next.firstKey());
-      int group = key.getShort();
-      byte[] series = new byte[key.getInt() - Long.BYTES];
-      key.get(series);
-      String name = new String(series, StandardCharsets.UTF_8);
-      found.put(name, key.getLong());
-      synchronized (groups) {
-        groups.put(name, group);
+    return describe(series -> series.numbers().first());
+  }
+
+  /** Returns the blocks that the task has put and not removed, without asking RocksDB. */
+  SortedMap<String, Inventory.Blocks> inventory() {
+    return describe(BlockSeries::blocks);
+  }
+
+  private <T> SortedMap<String, T> describe(Function<BlockSeries, T> description) {
+    SortedMap<String, T> found = new TreeMap<>();
+    for (BlockSeries series : all.values()) {
+      if (!series.numbers().isEmpty()) {
+        found.put(series.name(), description.apply(series));
       }
-      next = family.firstRows(rowOf(name, Long.MAX_VALUE), until, 1);
     }
     return found;
   }
 
   @Override
   public void put(String series, long number, byte[] block) {
-    family.putUncached(rowOf(series, number), block);
+    BlockSeries into = all.computeIfAbsent(series, name -> new BlockSeries(name, range.first()));
+    family.putUncached(into.row(number), block);
     family.flush(); // Flush now, because other threads read blocks directly from RocksDB.
+    into.numbers().add(number);
+    undropped.computeIfPresent(series, (name, last) -> number <= last ? null : last);
   }
 
   @Override
@@ -79,7 +91,8 @@ final class BlockRows implements TaskBlocks, AutoCloseable {
       if (closed) {
         throw new IllegalStateException("the blocks of " + series + " are closed");
       }
-      return family.stored(rowOf(series, number));
+      BlockSeries from = all.get(series);
+      return from == null ? null : family.stored(from.row(number));
     } finally {
       open.readLock().unlock();
     }
@@ -87,18 +100,29 @@ final class BlockRows implements TaskBlocks, AutoCloseable {
 
   @Override
   public void removeUpTo(String series, long number) {
-    family.dropRange(rowOf(series, 0), rowOf(series, number + 1));
+    BlockSeries from = all.get(series);
+    if (from == null) {
+      return;
+    }
+    SortedSet<Long> removed = from.numbers().headSet(number, true);
+    if (!removed.isEmpty()) {
+      family.deleteRange(from.row(removed.first()), from.row(removed.last() + 1));
+      undropped.merge(series, removed.last(), Math::max);
+      removed.clear();
+    }
   }
 
-  private byte[] rowOf(String series, long number) {
-    byte[] name = series.getBytes(StandardCharsets.UTF_8);
-    byte[] key = Arrays.copyOf(name, name.length + Long.BYTES);
-    ByteBuffer.wrap(key).putLong(name.length, number);
-    int group;
-    synchronized (groups) {
-      group = groups.getOrDefault(series, range.first());
+  /**
+   * Drops the files that hold only removed blocks. After an outage of a sink they may have
+   * gigabytes, which would otherwise stay in the checkpoints until a compaction meets them.
+   */
+  void dropFiles() {
+    for (BlockSeries series : all.values()) {
+      Long last = undropped.remove(series.name());
+      if (last != null) {
+        family.dropRange(series.row(0), series.row(last + 1));
+      }
     }
-    return CurrentKey.prefixOf(key, key.length, group);
   }
 
   /** Waits until the reads that other threads have begun have ended. */

@@ -125,8 +125,6 @@ final class Changelog {
     KeyedFiles files;
     if (logs && recording.isPresent() && canContinue(settings)) {
       rangeDeletions += recording.get().rangeDeletions();
-      // This is asked at the barrier, because rows that are dropped with their files can be missing
-      // from a materialization in progress. The changelog then has their deletion by now.
       Optional<Materialization> ready = next == null ? Optional.empty() : next.result();
       if (next == null && isDue(settings, now)) {
         materialize(database, afterCut, settings, now);
@@ -190,7 +188,7 @@ final class Changelog {
       StateDatabase database, Runnable afterCut, ChangelogSettings limits, long now)
       throws IOException {
     Materialization old = Objects.requireNonNull(present);
-    KeyedFiles files = new KeyedFiles.Flushed(database.cut(), ssts, (at, linked) -> {});
+    KeyedFiles files = new KeyedFiles.Flushed(database.cutInBackground(), ssts, (at, linked) -> {});
     afterCut.run();
     NextMaterialization begun = new NextMaterialization(newDirectory(), files);
     limits.background().execute(() -> begun.make(old));
@@ -255,9 +253,10 @@ final class Changelog {
   }
 
   /** Takes note of a barrier whose snapshot holds the rows themselves, and so needs no files. */
-  void atSmallSnapshot(StateDatabase database) {
+  void atSmallSnapshot(StateDatabase database) throws IOException {
     database.recorder().count();
     discard();
+    database.afterSmallSnapshot();
   }
 
   private void discard() {

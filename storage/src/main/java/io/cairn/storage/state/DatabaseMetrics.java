@@ -1,7 +1,7 @@
 package io.cairn.storage.state;
 
 import io.cairn.storage.state.compaction.Compactor;
-import io.cairn.storage.state.compaction.UnpacedPurge;
+import io.cairn.storage.state.compaction.UnpacedMerges;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -13,7 +13,7 @@ final class DatabaseMetrics {
 
   private DatabaseMetrics() {}
 
-  static StateMetrics of(RocksDB db, @Nullable Compactor compactor, @Nullable UnpacedPurge purge) {
+  static StateMetrics of(RocksDB db, @Nullable Compactor compactor, UnpacedMerges merges) {
     try {
       // RocksDB counts only the compactions that it has chosen itself.
       long pendingBytes = db.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes");
@@ -23,10 +23,9 @@ final class DatabaseMetrics {
         pendingBytes += load.inputBytes();
         running += load.compactions();
       }
-      if (purge != null && purge.isRunning()) {
-        pendingBytes += purge.inputBytes();
-        running++;
-      }
+      Compactor.Load merging = merges.load();
+      pendingBytes += merging.inputBytes();
+      running += merging.compactions();
       long fileBytes = db.getAggregatedLongProperty(LIVE_BYTES);
       return new StateMetrics(
           fileBytes, db.getAggregatedLongProperty(MEMTABLE_BYTES), pendingBytes, running);

@@ -53,7 +53,7 @@ public final class KeyedStateStore implements AutoCloseable {
   private final InMemoryOperatorState operatorState;
   private final List<TimedRows> timed = new ArrayList<>();
   private final Map<String, SpanRows<?, ?>> spans = new TreeMap<>();
-  private final List<BlockRows> blocks = new ArrayList<>();
+  private final Map<String, BlockRows> blocks = new TreeMap<>();
   private final TableStore tables;
   private final StateVersions versions;
   private @Nullable StateDatabase database;
@@ -187,7 +187,7 @@ public final class KeyedStateStore implements AutoCloseable {
     var unused =
         versions.open(openDatabase(), name, DeclaredType.opaque("blocks<" + schema + ">", null));
     BlockRows rows = new BlockRows(openDatabase().openFamily(name), settings.range());
-    blocks.add(rows);
+    blocks.put(name, rows);
     return rows;
   }
 
@@ -406,6 +406,9 @@ public final class KeyedStateStore implements AutoCloseable {
     timed.forEach(TimedRows::sweep);
     spans.values().forEach(SpanRows::sweep);
     if (database != null) {
+      if (database.hasEndedCut()) {
+        blocks.values().forEach(BlockRows::dropFiles);
+      }
       versions.beforeSnapshot(database);
     }
     Optional<SmallRows> rows =
@@ -414,14 +417,17 @@ public final class KeyedStateStore implements AutoCloseable {
             : database.smallRows(settings.smallStateBytes() - operatorState.bytes());
     byte[] sealed = rows.isPresent() ? operatorState.seal(rows.get()) : operatorState.seal();
     KeyedFiles keyed = null;
+    Inventory inventory = new Inventory(new TreeMap<>());
     if (database != null && rows.isEmpty()) {
+      database.familyNames().forEach(name -> inventory.states().put(name, new TreeMap<>()));
+      blocks.forEach((name, open) -> inventory.states().put(name, open.inventory()));
       Files.createDirectory(snapshotDirectory);
       // After a cut, the compactor frees the files that were replaced before it.
-      keyed = changelog.atBarrier(database, () -> blocks.forEach(BlockRows::awaitReads));
+      keyed = changelog.atBarrier(database, () -> blocks.values().forEach(BlockRows::awaitReads));
     } else if (database != null) {
       changelog.atSmallSnapshot(database);
     }
-    newestSnapshot = new PendingSnapshot(snapshotDirectory, sealed, keyed, writer);
+    newestSnapshot = new PendingSnapshot(snapshotDirectory, sealed, keyed, inventory, writer);
     return newestSnapshot;
   }
 
@@ -444,7 +450,7 @@ public final class KeyedStateStore implements AutoCloseable {
     if (newestSnapshot != null) {
       newestSnapshot.cancel();
     }
-    blocks.forEach(BlockRows::close);
+    blocks.values().forEach(BlockRows::close);
     tables.close();
     changelog.close();
     if (database != null) {

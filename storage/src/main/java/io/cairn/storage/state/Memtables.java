@@ -1,6 +1,8 @@
 package io.cairn.storage.state;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
@@ -24,6 +26,9 @@ final class Memtables implements AutoCloseable {
   private static final String ACTIVE_BYTES = "rocksdb.cur-size-active-mem-table";
   private static final String ACTIVE_ROWS = "rocksdb.num-entries-active-mem-table";
 
+  private static final String ACTIVE_DELETIONS = "rocksdb.num-deletes-active-mem-table";
+  private static final String FROZEN = "rocksdb.num-immutable-mem-table";
+
   private final RocksDB db;
   private final List<ColumnFamilyHandle> families;
 
@@ -31,6 +36,10 @@ final class Memtables implements AutoCloseable {
   private final FlushOptions freezing =
       new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true);
   private final FlushOptions flushing = new FlushOptions();
+
+  /** The range deletions in each active memtable, by family id. RocksDB does not tell them. */
+  private final Map<Integer, Long> rangeDeletions = new HashMap<>();
+
   private Runnable beforeFlush = () -> {};
 
   /**
@@ -64,6 +73,26 @@ final class Memtables implements AutoCloseable {
     return db.getLongProperty(family, ACTIVE_ROWS);
   }
 
+  /** Returns the number of deletions of single rows in the active memtable. */
+  long deletions(ColumnFamilyHandle family) throws RocksDBException {
+    return db.getLongProperty(family, ACTIVE_DELETIONS);
+  }
+
+  /** Returns the number of range deletions in the active memtable. */
+  long rangeDeletions(ColumnFamilyHandle family) {
+    return rangeDeletions.getOrDefault(family.getID(), 0L);
+  }
+
+  /** Counts a range deletion in the family with this id. */
+  void deletedRange(int family) {
+    rangeDeletions.merge(family, 1L, Long::sum);
+  }
+
+  /** Returns whether a frozen memtable has not been flushed yet. */
+  boolean isFlushing() throws RocksDBException {
+    return db.getAggregatedLongProperty(FROZEN) > 0;
+  }
+
   /** Freezes a column family's active memtable, so that later writes go to a new one. */
   void freeze(ColumnFamilyHandle family) throws RocksDBException {
     freeze(List.of(family));
@@ -79,8 +108,9 @@ final class Memtables implements AutoCloseable {
    * stalling writes, it rejects a flush request that does not wait. In that case, this method
    * repeats the request and waits for the flush.
    */
-  private void freeze(List<ColumnFamilyHandle> which) throws RocksDBException {
+  void freeze(List<ColumnFamilyHandle> which) throws RocksDBException {
     beforeFlush.run();
+    which.forEach(family -> rangeDeletions.remove(family.getID()));
     try {
       db.flush(freezing, which);
     } catch (RocksDBException e) {
@@ -94,6 +124,7 @@ final class Memtables implements AutoCloseable {
   /** Freezes all memtables and waits until they have been flushed to files. */
   void flush() throws RocksDBException {
     beforeFlush.run();
+    rangeDeletions.clear();
     db.flush(flushing, families);
   }
 

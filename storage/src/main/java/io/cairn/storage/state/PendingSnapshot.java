@@ -29,6 +29,7 @@ public final class PendingSnapshot {
   private final Path directory;
   private final byte[] operatorState;
   private final @Nullable KeyedFiles keyed;
+  private final Inventory inventory;
   private final UUID writer;
   private volatile @Nullable SnapshotRecycler recycler;
 
@@ -37,7 +38,13 @@ public final class PendingSnapshot {
   private boolean cancelled;
   private boolean over;
 
-  PendingSnapshot(Path directory, byte[] operatorState, @Nullable KeyedFiles keyed, UUID writer) {
+  PendingSnapshot(
+      Path directory,
+      byte[] operatorState,
+      @Nullable KeyedFiles keyed,
+      Inventory inventory,
+      UUID writer) {
+    this.inventory = inventory;
     this.directory = directory;
     this.operatorState = operatorState;
     this.keyed = keyed;
@@ -141,6 +148,7 @@ public final class PendingSnapshot {
       files.addAll(linked.needed());
       ahead.addAll(linked.ahead());
       recycler = linked.recycler();
+      files.add(LocalSnapshot.write(directory, Inventory.FILE, writer, inventory.seal()));
     }
     files.add(LocalSnapshot.write(directory, LocalSnapshot.TASK_STATE_FILE, writer, operatorState));
     if (!ahead.isEmpty()) {

@@ -63,6 +63,12 @@ record SmallRows(List<Family> families) {
    */
   private static final int ROW_OVERHEAD_BYTES = 2;
 
+  /**
+   * The most bytes in files with which a state stays small. A state that has become small has files
+   * of a kilobyte or more for each family, and {@link SmallStateCleaning} briefly adds as many.
+   */
+  private static final long MAX_FILE_BYTES_TO_STAY = 16L * MAX_BYTES;
+
   private static final String FILE_BYTES = "rocksdb.live-sst-files-size";
 
   /** A column family and its rows. */
@@ -84,10 +90,13 @@ record SmallRows(List<Family> families) {
    * thread that owns the database may call this method.
    *
    * @param room the maximum total size of the rows, in bytes
+   * @param wasSmall whether the state was small at the previous barrier
    */
-  static Optional<SmallRows> gather(RocksDB db, List<ColumnFamilyHandle> handles, int room)
+  static Optional<SmallRows> gather(
+      RocksDB db, List<ColumnFamilyHandle> handles, int room, boolean wasSmall)
       throws RocksDBException {
-    if (room <= 0 || db.getAggregatedLongProperty(FILE_BYTES) > room) {
+    long maxFileBytes = wasSmall ? MAX_FILE_BYTES_TO_STAY : room;
+    if (room <= 0 || db.getAggregatedLongProperty(FILE_BYTES) > maxFileBytes) {
       return Optional.empty();
     }
     List<Family> families = new ArrayList<>();

@@ -246,10 +246,11 @@ final class SpanRows<M, V> implements SpanState<M, V> {
   /** Deletes the rows of obsolete spans. The store calls this before each snapshot. */
   void sweep() {
     for (int group = 0; group < forgotten.length; group++) {
-      if (forgotten[group] > Math.max(swept[group], firstSpan)) {
+      long from = Math.max(swept[group], firstSpan);
+      if (forgotten[group] > from) {
         // An obsolete span is never read again, so its rows may stay in the caches.
         family.deleteUnread(
-            start(firstGroup + group, firstSpan), start(firstGroup + group, forgotten[group]));
+            start(firstGroup + group, from), start(firstGroup + group, forgotten[group]));
         swept[group] = forgotten[group];
       }
     }

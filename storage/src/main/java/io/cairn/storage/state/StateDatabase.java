@@ -3,10 +3,8 @@ package io.cairn.storage.state;
 import io.cairn.storage.state.compaction.CompactionPicker;
 import io.cairn.storage.state.compaction.CompactionSettings;
 import io.cairn.storage.state.compaction.Compactor;
-import io.cairn.storage.state.compaction.DeletedRows;
 import io.cairn.storage.state.compaction.RunLimits;
 import io.cairn.storage.state.compaction.SstFile;
-import io.cairn.storage.state.compaction.UnpacedPurge;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,8 +30,6 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 import org.rocksdb.WriteOptions;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Wraps the RocksDB database of one task. Each keyed state is stored in a column family that is
@@ -43,30 +40,23 @@ import org.slf4j.LoggerFactory;
  */
 final class StateDatabase implements AutoCloseable {
 
-  private static final Logger LOG = LoggerFactory.getLogger(StateDatabase.class);
-
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
 
   private final DatabaseOptions options;
-  private final StateSettings settings;
   private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
   private final ChangeRecorder recorder = new ChangeRecorder();
   private final RocksDB db;
   private final Path directory;
   private final StoredSchemas schemas;
   private final Memtables memtables;
-  private final DeletedRows deletedRows;
+  private final DatabaseUpkeep upkeep;
   private final WritePressure pressure;
   private final AtomicLong rowCacheBudget;
   private final List<ColumnFamilyHandle> handles;
   private final Map<String, StateFamily> families = new HashMap<>();
   private @Nullable BarrierCut newestCut;
-
-  /** Runs the compactions of a large database. RocksDB itself compacts a small one. */
-  private @Nullable Compactor compactor;
-
-  private @Nullable UnpacedPurge purge;
-  private RunLimits limits = new RunLimits(false, 0);
+  private boolean toldEndedCut;
+  private boolean wasSmall;
 
   private StateDatabase(
       Path directory,
@@ -78,11 +68,10 @@ final class StateDatabase implements AutoCloseable {
     this.options = options;
     this.db = db;
     this.handles = handles;
-    this.settings = settings;
     this.rowCacheBudget = settings.resources().rowCacheBudget();
     this.schemas = new StoredSchemas(db, handles.get(0), writeOptions);
     this.memtables = new Memtables(db, handles);
-    this.deletedRows = new DeletedRows(db, directory, settings.compaction());
+    this.upkeep = new DatabaseUpkeep(db, directory, options, settings.compaction(), memtables);
     this.pressure = new WritePressure(settings.resources(), memtables);
   }
 
@@ -104,12 +93,8 @@ final class StateDatabase implements AutoCloseable {
       database.close();
       database = openWith(needed, directory, settings, rows);
     }
-    database.limits = needed;
     try {
-      if (large) {
-        database.startCompactor(/* restored= */ true);
-      }
-      database.memtables.onFlush(database::beforeFlush);
+      database.upkeep.start(needed);
       return database;
     } catch (RocksDBException e) {
       database.close();
@@ -179,48 +164,6 @@ final class StateDatabase implements AutoCloseable {
   }
 
   /**
-   * Hands the compactions to a {@link Compactor} once the database has become large, and returns to
-   * the usual limits once the inherited runs have been compacted.
-   */
-  private void beforeFlush() {
-    try {
-      if (compactor == null
-          && Compactor.isNeeded(
-              db.getAggregatedLongProperty(DatabaseMetrics.LIVE_BYTES), settings.compaction())) {
-        setLimits(limits.forCompactor());
-        startCompactor(/* restored= */ false);
-      }
-      if (limits.inherited() > 0 && limits.forFiles(SstFile.live(db)).inherited() == 0) {
-        setLimits(new RunLimits(limits.paced(), 0));
-      }
-    } catch (RocksDBException e) {
-      // RocksDB could not write its options file. The next flush tries again.
-      LOG.warn(
-          "the options for compactions in {} cannot be changed yet: {}", directory, e.getMessage());
-    }
-    if (compactor != null) {
-      compactor.flushing();
-    }
-  }
-
-  private void setLimits(RunLimits changed) throws RocksDBException {
-    for (ColumnFamilyHandle handle : handles) {
-      changed.applyTo(db, handle);
-    }
-    changed.applyTo(options.family());
-    limits = changed;
-  }
-
-  private void startCompactor(boolean restored) throws RocksDBException {
-    Compactor created = new Compactor(db, directory, settings.compaction(), options.throttle());
-    for (ColumnFamilyHandle handle : handles) {
-      created.add(handle);
-    }
-    created.start(restored);
-    compactor = created;
-  }
-
-  /**
    * Opens a state's column family, and creates it if necessary. It rejects a schema that is
    * incompatible with the stored one.
    */
@@ -268,12 +211,7 @@ final class StateDatabase implements AutoCloseable {
       }
       recorder.giveUp();
       db.dropColumnFamily(dropped);
-      if (compactor != null) {
-        compactor.remove(name);
-      }
-      if (purge != null) {
-        purge.awaitEnd(dropped);
-      }
+      upkeep.dropped(name);
       handles.remove(dropped);
       dropped.close();
       schemas.forget(name);
@@ -301,10 +239,15 @@ final class StateDatabase implements AutoCloseable {
 
   /** Returns whether a state has a column family, whether or not it is open. */
   boolean hasFamily(String name) {
+    return familyNames().contains(name);
+  }
+
+  /** Returns the names of the states that have a column family. */
+  Set<String> familyNames() {
     try {
-      return stateHandles().containsKey(name);
+      return stateHandles().keySet();
     } catch (RocksDBException e) {
-      throw new StateAccessException("cannot open state " + name, e);
+      throw new StateAccessException("cannot read the names of the states", e);
     }
   }
 
@@ -385,7 +328,7 @@ final class StateDatabase implements AutoCloseable {
   }
 
   StateMetrics metrics() {
-    return DatabaseMetrics.of(db, compactor, purge);
+    return upkeep.metrics();
   }
 
   ChangeRecorder recorder() {
@@ -414,9 +357,7 @@ final class StateDatabase implements AutoCloseable {
     ColumnFamilyHandle created =
         db.createColumnFamily(new ColumnFamilyDescriptor(bytes, options.family()));
     handles.add(created);
-    if (compactor != null) {
-      compactor.add(created);
-    }
+    upkeep.created(created);
     return created;
   }
 
@@ -424,10 +365,28 @@ final class StateDatabase implements AutoCloseable {
   Optional<SmallRows> smallRows(int room) throws IOException {
     families.values().forEach(StateFamily::flush);
     try {
-      return SmallRows.gather(db, handles, room);
+      Optional<SmallRows> rows = SmallRows.gather(db, handles, room, wasSmall);
+      wasSmall = rows.isPresent();
+      return rows;
     } catch (RocksDBException e) {
       throw BarrierCut.failure("cannot take a snapshot of " + directory, e);
     }
+  }
+
+  /** Takes note of a snapshot that holds the {@link #smallRows}. No cut may be in progress. */
+  void afterSmallSnapshot() throws IOException {
+    try {
+      upkeep.atSmallSnapshot();
+    } catch (RocksDBException e) {
+      throw BarrierCut.failure("cannot flush the tombstones in " + directory, e);
+    }
+  }
+
+  /** Returns true once after each cut has ended, and once before the first cut. */
+  boolean hasEndedCut() {
+    boolean ended = !toldEndedCut && (newestCut == null || newestCut.isCaptured());
+    toldEndedCut |= ended;
+    return ended;
   }
 
   /**
@@ -436,31 +395,25 @@ final class StateDatabase implements AutoCloseable {
    * have ended.
    */
   BarrierCut cut() throws IOException {
+    return beginCut(/* inBackground= */ false);
+  }
+
+  /** Works like {@link #cut} if no checkpoint waits for the result, which has fewer old rows. */
+  BarrierCut cutInBackground() throws IOException {
+    return beginCut(/* inBackground= */ true);
+  }
+
+  private BarrierCut beginCut(boolean inBackground) throws IOException {
     pressure.awaitCut();
     families.values().forEach(StateFamily::flush);
-    if (compactor != null) {
-      compactor.barrier();
-    }
     try {
-      purgeDeletedRows();
-      memtables.freeze();
-      newestCut = new BarrierCut(db, directory, compactor);
+      newestCut = upkeep.cut(inBackground);
+      toldEndedCut = false;
     } catch (RocksDBException e) {
       throw BarrierCut.failure("cannot take a snapshot of " + directory, e);
     }
     pressure.keepApart(newestCut);
     return newestCut;
-  }
-
-  private void purgeDeletedRows() throws RocksDBException {
-    // The default family has only a few rows, and their keys do not begin with a key group.
-    for (ColumnFamilyHandle family : deletedRows.atSnapshot(handles.subList(1, handles.size()))) {
-      if (compactor != null) {
-        compactor.purge(family);
-      } else if (purge == null || !purge.isRunning()) {
-        purge = UnpacedPurge.begin(db, family, options.family().numLevels());
-      }
-    }
   }
 
   /**
@@ -473,13 +426,7 @@ final class StateDatabase implements AutoCloseable {
       newestCut.cancel();
       newestCut.awaitReleased();
     }
-    if (compactor != null) {
-      compactor.close();
-    }
-    if (purge != null) {
-      db.cancelAllBackgroundWork(false);
-      handles.forEach(purge::awaitEnd);
-    }
+    upkeep.close();
     recorder.giveUp();
     pressure.close();
     memtables.close();

@@ -189,11 +189,16 @@ final class StateFamily {
     close(); // Empty the cache, which would otherwise still return the deleted rows.
   }
 
-  /** Deletes a range of rows without emptying the cache. The rows must never be read again. */
+  /**
+   * Deletes a range of rows without emptying the cache. The rows must never be read again.
+   *
+   * <p>The range should not overlap earlier ones. RocksDB cuts the range tombstones of a memtable
+   * at each other's ends, so overlapping ones cost the square of their number.
+   */
   void deleteUnread(byte[] from, byte[] until) {
     flush();
     try {
-      pressure.writing(1, from.length + until.length);
+      pressure.deletingRange(id, from.length + until.length);
       db.deleteRange(handle, writeOptions, from, until);
       recorder.wrote(
           ChangelogFile.Kind.RANGE_DELETION, id, ByteBuffer.wrap(from), ByteBuffer.wrap(until));
@@ -203,11 +208,14 @@ final class StateFamily {
   }
 
   /**
-   * Deletes a range of rows and immediately drops the files that lie entirely within the range. If
-   * a snapshot is being taken at the same time, the rows may be missing from that snapshot too. The
-   * caller must therefore be sure that the snapshot does not need them.
+   * Deletes a range of rows, and drops the files that lie entirely within it. A dropped file may
+   * have held tombstones for rows in other files, so the new tombstone covers the whole range.
+   *
+   * <p>Unlike a write, this changes the files that a {@link BarrierCut} is about to record. It
+   * therefore waits for that cut.
    */
   void dropRange(byte[] from, byte[] until) {
+    pressure.awaitCut();
     deleteRange(from, until);
     try {
       db.deleteFilesInRanges(handle, List.of(from, until), false);

@@ -73,6 +73,11 @@ public final class TimedRows {
 
     /** The number of timers removed since the last range deletion. */
     private int removedCount;
+
+    /** The lowest and the highest row key among those timers, if there are any. */
+    private byte[] lowestRemoved = NOTHING;
+
+    private byte[] highestRemoved = NOTHING;
   }
 
   /** A timer that was due and has been removed. */
@@ -195,14 +200,12 @@ public final class TimedRows {
   void sweep() {
     for (int group = 0; group < heads.length; group++) {
       Head head = heads[group];
-      byte[] left = start(group + 1);
-      if (!head.rows.isEmpty()) {
-        left = head.rows.first();
-      } else if (head.until != null) {
-        left = head.until;
-      }
-      if (head.removedCount >= RANGE_DELETION_THRESHOLD && left.length >= Short.BYTES) {
-        family.deleteRange(start(group), left);
+      if (head.removedCount >= RANGE_DELETION_THRESHOLD) {
+        byte[] until = head.until == null ? after(head.highestRemoved) : head.until;
+        byte[] left = head.rows.isEmpty() ? until : head.rows.first();
+        if (Arrays.compareUnsigned(head.lowestRemoved, left) < 0) {
+          family.deleteRange(head.lowestRemoved, left);
+        }
         head.removedCount = 0;
       }
     }
@@ -229,7 +232,14 @@ public final class TimedRows {
 
   private void removed(byte[] row, int group) {
     family.deleteUncached(row);
-    heads[group].removedCount++;
+    Head head = heads[group];
+    if (head.removedCount == 0 || Arrays.compareUnsigned(row, head.lowestRemoved) < 0) {
+      head.lowestRemoved = row;
+    }
+    if (head.removedCount == 0 || Arrays.compareUnsigned(row, head.highestRemoved) > 0) {
+      head.highestRemoved = row;
+    }
+    head.removedCount++;
     updateEarliest(group);
   }
 

@@ -88,6 +88,12 @@ final class WritePressure {
     }
   }
 
+  /** Works like {@link #writing} for a range deletion in the family with this id. */
+  void deletingRange(int family, int bytes) throws RocksDBException {
+    writing(1, bytes);
+    memtables.deletedRange(family);
+  }
+
   /**
    * Waits until the running cut, if any, has been captured. Operations that change the database's
    * files directly must call this first.

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The costs and the limits of a changelog. {@code ChangelogWalkTest} compares its content. */
+/** The costs and the limits of a changelog. {@code StoreModelTest} compares its content. */
 class ChangelogTest {
   private static final long DUE_BYTES = 64 << 10;
 

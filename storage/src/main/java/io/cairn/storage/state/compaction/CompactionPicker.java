@@ -94,7 +94,12 @@ public final class CompactionPicker {
    */
   static Optional<Compaction> pick(List<Level> levels, long fileBytes) {
     CompactionPicker picker = new CompactionPicker(levels, fileBytes);
-    return picker.mergeAll().or(picker::closeGap).or(picker::mergeSimilar).or(picker::drain);
+    return picker
+        .mergeAll()
+        .or(picker::closeGap)
+        .or(picker::mergeSimilar)
+        .or(picker::drain)
+        .or(picker::drainToMergeAll);
   }
 
   /** Returns a drain of level 0, however few files it has. No level may be busy. */
@@ -138,16 +143,23 @@ public final class CompactionPicker {
 
   /** Merges all runs if the newer ones have outgrown the oldest. This frees the most space. */
   private Optional<Compaction> mergeAll() {
-    if (runs.size() < 2
-        || idle.size() < runs.size()
-        || Level.runs(levels) < CompactionSettings.MAX_SORTED_RUNS) {
-      return Optional.empty();
-    }
-    long newer = runs.subList(0, runs.size() - 1).stream().mapToLong(Level::weight).sum();
-    long oldest = runs.get(runs.size() - 1).bytes();
-    return newer * 100 >= oldest * CompactionSettings.MERGE_ALL_AT_PERCENT
-        ? merge(runs)
+    return isOutgrown(runs) ? merge(runs) : Optional.empty();
+  }
+
+  /** Drains level 0 early if {@link #mergeAll} is due once the flushed files count too. */
+  private Optional<Compaction> drainToMergeAll() {
+    return !runs.isEmpty() && !flushed.isEmpty() && isOutgrown(levels)
+        ? drainFlushed()
         : Optional.empty();
+  }
+
+  private static boolean isOutgrown(List<Level> some) {
+    if (some.size() < 2 || some.stream().anyMatch(Level::busy)) {
+      return false;
+    }
+    long newer = some.subList(0, some.size() - 1).stream().mapToLong(Level::weight).sum();
+    long oldest = some.get(some.size() - 1).bytes();
+    return newer * 100 >= oldest * CompactionSettings.MERGE_ALL_AT_PERCENT;
   }
 
   private Optional<Compaction> closeGap() {

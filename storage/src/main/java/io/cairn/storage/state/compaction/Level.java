@@ -2,6 +2,7 @@ package io.cairn.storage.state.compaction;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -63,6 +64,23 @@ record Level(int number, List<String> files, long bytes, long weight, boolean bu
   /** Returns the number of sorted runs in the given levels. */
   static int runs(List<Level> levels) {
     return levels.stream().mapToInt(level -> level.number == 0 ? level.files.size() : 1).sum();
+  }
+
+  /**
+   * Returns the size of the newer sorted runs as a percentage of the oldest run's size. The result
+   * is 0 for fewer than two runs.
+   */
+  static long newerPercent(List<SstFile> files) {
+    List<Level> levels = of(files, Set.of());
+    if (runs(levels) < 2) {
+      return 0;
+    }
+    Level deepest = levels.get(levels.size() - 1);
+    long oldest =
+        deepest.number > 0
+            ? deepest.bytes
+            : files.stream().min(Comparator.comparingLong(SstFile::number)).orElseThrow().bytes();
+    return (levels.stream().mapToLong(Level::weight).sum() - oldest) * 100 / Math.max(1, oldest);
   }
 
   /** Returns the size of the given levels. */

@@ -33,6 +33,11 @@ record SstFile(
 
   public static final String SUFFIX = ".sst";
 
+  /** Returns the number in the file's name. A file that was flushed later has a higher one. */
+  long number() {
+    return Long.parseLong(name.substring(0, name.length() - SUFFIX.length()));
+  }
+
   /** Returns the live files of all column families. */
   public static List<SstFile> live(RocksDB db) {
     return db.getLiveFilesMetaData().stream().map(SstFile::of).toList();

@@ -53,6 +53,20 @@ class CompactionPickerTest {
     assertFalse(files.stream().anyMatch(file -> file.name().equals("0")), "never merged fully");
   }
 
+  /** Nine flushes would wait for a compaction if only the number of runs counted. */
+  @Test
+  void aStateThatIsOverwrittenInAFewFlushesTakesLittleMoreThanTwiceItsSize() {
+    stateBytes = 130 * MB;
+    add(CompactionPicker.LEVELS - 1, 50 * stateBytes);
+    for (int flush = 0; flush < 200; flush++) {
+      add(0, 32 * MB);
+      compact(Long.MAX_VALUE);
+
+      long bytes = Level.totalBytes(levels());
+      assertTrue(bytes <= 2.2 * stateBytes, bytes + " bytes after flush " + flush);
+    }
+  }
+
   /** The task catches up with a backlog, and then writes 1 MB for a checkpoint each second. */
   @ParameterizedTest
   @ValueSource(ints = {16, 32, 36, 40, 60, 138})
