@@ -8,6 +8,7 @@ import io.cairn.storage.snapshot.RestoreRequest;
 import io.cairn.storage.snapshot.RestoreResult;
 import io.cairn.storage.snapshot.SnapshotRestore;
 import io.cairn.storage.snapshot.StoredSnapshot;
+import io.cairn.storage.state.CompletenessCheck;
 import io.cairn.storage.state.KeyGroups;
 import io.cairn.storage.state.RescaleRequest;
 import io.cairn.storage.state.StatePart;
@@ -71,8 +72,8 @@ public final class TaskRestorer {
    * @param taskName the task's name, as {@code operator/instance}
    * @param target the directory, which must be empty or not exist yet
    * @return how many bytes came from the local copy, and how many from the blob store
-   * @throws IOException if the snapshot is intact neither locally nor in the blob store; the
-   *     message names the task and the file
+   * @throws IOException if the snapshot is intact neither locally nor in the blob store, or lacks a
+   *     state that the task had; the message names the task, and the file or the state
    */
   public RestoreResult restore(Cut cut, int task, String taskName, StoredSnapshot from, Path target)
       throws IOException {
@@ -142,6 +143,13 @@ public final class TaskRestorer {
 
   private RestoreResult fetch(Cut cut, int task, String taskName, StoredSnapshot from, Path target)
       throws IOException {
+    RestoreResult result = fetchFiles(cut, task, taskName, from, target);
+    CompletenessCheck.check(target, taskName);
+    return result;
+  }
+
+  private RestoreResult fetchFiles(
+      Cut cut, int task, String taskName, StoredSnapshot from, Path target) throws IOException {
     if (mirrors != null) {
       mirrors.restoreBegins(cut.jobId());
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.api.KeyGroupRange;
 import io.cairn.api.Serializers;
 import io.cairn.api.ValueState;
 import io.cairn.storage.blob.InMemoryBlobStore;
@@ -33,6 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 class TaskRestorerTest {
@@ -167,6 +169,43 @@ class TaskRestorerTest {
       assertTrue(reused(next, stored, "restarted") < stored.stateBytes());
       survivor.distrust(2, new CopyId(7, "count", 0, 1));
       assertTrue(reused(survivor, stored, "failed") < stored.stateBytes());
+    }
+  }
+
+  @Test
+  void aSnapshotThatLacksAStateIsRestoredAtNoParallelism() throws Exception {
+    try (StateResources resources = new StateResources(16 << 20, 16 << 20);
+        InMemoryBlobStore blobs = new InMemoryBlobStore();
+        SegmentUploader uploader = new SegmentUploader(blobs, UploadSettings.ofBytesPerSecond(0))) {
+      uploader.start();
+      KeyGroupRange all = oldTask(0, 1, KEYS_IN_FILES, resources, uploader).keyGroups();
+      LocalSnapshot whole = LocalSnapshot.readList(root.resolve("snapshot-0"));
+      LocalSnapshot lacking =
+          new LocalSnapshot(
+              whole.directory(),
+              whole.files().stream().filter(file -> !file.name().startsWith("db/")).toList());
+      var request =
+          new UploadRequest(
+              JobPaths.root(7), 32, 1, "a1", "count/0", lacking, null, UploadListener.NONE);
+      StoredSnapshot stored = uploader.upload(request).get(60, TimeUnit.SECONDS);
+      TaskRestorer restorer =
+          new TaskRestorer(LocalSnapshots.open(root.resolve("snapshots")), blobs);
+      var rescaled =
+          new RescaledTask(
+              new TaskRestorer.Cut(7, 32, JobPaths.root(7), false),
+              "count/1",
+              StateSettings.of(resources, KEY_GROUPS, 1, 2),
+              1,
+              2,
+              List.of(new RescaledTask.OldTask(0, "count/0", stored, all)),
+              root.resolve("rescaled"));
+
+      for (Executable restore :
+          List.<Executable>of(
+              () -> reused(restorer, stored, "same"), () -> restorer.rescale(rescaled))) {
+        String said = assertThrows(CorruptSnapshotException.class, restore).getMessage();
+        assertTrue(said.contains("task count/0: it lacks the state v"), said);
+      }
     }
   }
 

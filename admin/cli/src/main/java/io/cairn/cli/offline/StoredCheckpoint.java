@@ -9,13 +9,17 @@ import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.graph.OperatorNode;
 import io.cairn.statereader.StoredOperator;
+import io.cairn.statereader.rows.StoredRows;
 import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobStore;
+import io.cairn.storage.snapshot.BlockCopies;
 import io.cairn.storage.snapshot.Bytes;
 import io.cairn.storage.snapshot.CorruptSnapshotException;
 import io.cairn.storage.snapshot.RestoreRequest;
+import io.cairn.storage.snapshot.SnapshotReader;
 import io.cairn.storage.snapshot.SnapshotRestore;
 import io.cairn.storage.snapshot.StoredSnapshot;
+import io.cairn.storage.state.CompletenessCheck;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
@@ -143,7 +147,19 @@ public record StoredCheckpoint(String jobRoot, String directory, StoredMetadata 
           StoredSnapshot snapshot = Objects.requireNonNull(snapshots.get(task), task);
           new SnapshotRestore(store)
               .restore(new RestoreRequest(jobRoot, task, snapshot, target, null));
+          CompletenessCheck.check(target, task);
         });
+  }
+
+  /**
+   * Checks that a task's snapshot holds every state that the task had.
+   *
+   * @throws io.cairn.storage.snapshot.CorruptSnapshotException if it does not
+   */
+  public void checkComplete(BlobStore store, Task task) throws IOException {
+    try (SnapshotReader reader = new SnapshotReader(store, jobRoot, BlockCopies.none())) {
+      new StoredRows(reader, task.name(), task.snapshot()).checkComplete();
+    }
   }
 
   private static StoredSnapshot snapshot(SnapshotHandle handle) {

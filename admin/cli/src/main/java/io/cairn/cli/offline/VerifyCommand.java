@@ -7,6 +7,7 @@ import io.cairn.cli.CliException;
 import io.cairn.cli.output.OutputOptions;
 import io.cairn.cli.terminal.Words;
 import io.cairn.process.ExitCode;
+import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.CorruptSnapshotException;
 import io.cairn.storage.snapshot.SnapshotVerifier;
 import io.cairn.storage.snapshot.SnapshotVerifier.Depth;
@@ -31,6 +32,7 @@ import picocli.CommandLine.Spec;
       "Check that a checkpoint can be restored.",
       "",
       "The command reads the blob store directly, and checks the checksum of every block."
+          + " It also checks that each task's snapshot has all states that the task had."
           + " It needs a cluster only to look up a job's name or the store's root. It lists all"
           + " damage that it finds, and then exits with 1."
     },
@@ -59,7 +61,7 @@ public final class VerifyCommand implements Callable<Integer> {
           var verifier = new SnapshotVerifier(store, sizes ? Depth.SIZES : Depth.BLOCKS);
           Found found = new Found();
           for (StoredCheckpoint.Task task : checkpoint.tasks()) {
-            found.verify(verifier, checkpoint.jobRoot(), task);
+            found.verify(verifier, store, checkpoint, task, sizes);
           }
           verifier.verifyRest().forEach(e -> found.damage.add(String.valueOf(e.getMessage())));
           if (!found.damage.isEmpty() && !store.exists(checkpoint.directory())) {
@@ -93,10 +95,18 @@ public final class VerifyCommand implements Callable<Integer> {
     private int blocks;
     private long stateBytes;
 
-    void verify(SnapshotVerifier verifier, String jobRoot, StoredCheckpoint.Task task)
+    void verify(
+        SnapshotVerifier verifier,
+        BlobStore store,
+        StoredCheckpoint checkpoint,
+        StoredCheckpoint.Task task,
+        boolean sizes)
         throws IOException {
       try {
-        var found = verifier.verify(jobRoot, task.name(), task.snapshot());
+        var found = verifier.verify(checkpoint.jobRoot(), task.name(), task.snapshot());
+        if (!sizes) {
+          checkpoint.checkComplete(store, task);
+        }
         stateBytes += found.stateBytes();
         blocks += found.blocks();
       } catch (CorruptSnapshotException e) {

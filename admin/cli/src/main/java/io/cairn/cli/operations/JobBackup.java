@@ -108,6 +108,7 @@ final class JobBackup {
     SnapshotVerifier verifier = new SnapshotVerifier(to, SnapshotVerifier.Depth.BLOCKS);
     for (StoredCheckpoint.Task task : copy.tasks()) {
       verifier.verify(copy.jobRoot(), task.name(), task.snapshot());
+      copy.checkComplete(to, task);
     }
     for (IOException damage : verifier.verifyRest()) {
       throw damage;

@@ -32,6 +32,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** Every kind of file of a checkpoint is damaged in every way; seeded. */
@@ -186,6 +188,19 @@ final class DamagedCheckpointTest {
       Files.write(file, good);
     }
     assertTrue(swapped > 0, "no segment has two blocks of one length");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"db/.*, it lacks the state totals", ".*sst, is missing from the snapshot"})
+  void aSnapshotWhoseFilesAreIntactButTooFewIsNotWhole(String lost, String said) throws Exception {
+    root = dir.resolve("lacking");
+    Path work = Files.createDirectory(dir.resolve("more-work"));
+    StoredJob.write(work, root, random, file -> !file.name().matches(lost));
+
+    StringWriter output = new StringWriter();
+    assertEquals(ExitCode.FAILED, run(output, "verify", directory()));
+    assertTrue(output.toString().contains(said), output.toString());
+    assertTrue(output.toString().contains("2 of 3 tasks would not restore"), output.toString());
   }
 
   /** verify names file, offset and task; a restore refuses, or gives the very bytes. */

@@ -21,6 +21,7 @@ import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.snapshot.SegmentUploader;
+import io.cairn.storage.snapshot.SnapshotFile;
 import io.cairn.storage.snapshot.StoredSnapshot;
 import io.cairn.storage.snapshot.UploadListener;
 import io.cairn.storage.snapshot.UploadRequest;
@@ -39,6 +40,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Two incremental checkpoints of a job with a source and two keyed tasks, in a directory. */
 final class StoredJob {
@@ -49,6 +51,12 @@ final class StoredJob {
   private StoredJob() {}
 
   static void write(Path work, Path root, Random random) throws Exception {
+    write(work, root, random, file -> true);
+  }
+
+  /** Writes the checkpoints, and uploads only some of their files. */
+  static void write(Path work, Path root, Random random, Predicate<SnapshotFile> uploaded)
+      throws Exception {
     StoredSnapshot[] last = new StoredSnapshot[2];
     try (StateResources resources = new StateResources(8 << 20, 8 << 20);
         BlobStore blobs = BlobStores.open(root.toUri(), Map.of());
@@ -61,7 +69,8 @@ final class StoredJob {
           for (int checkpoint = 1; checkpoint <= 2; checkpoint++) {
             fill(store, values, random, checkpoint == 1 ? 60 : 20);
             Path directory = work.resolve("c" + checkpoint + "-" + task);
-            LocalSnapshot local = store.snapshotLocal(directory);
+            List<SnapshotFile> files = store.snapshotLocal(directory).files();
+            var local = new LocalSnapshot(directory, files.stream().filter(uploaded).toList());
             String name = "count/" + task;
             last[task] =
                 uploader

@@ -7,6 +7,7 @@ import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.snapshot.SnapshotReader;
 import io.cairn.storage.snapshot.StoredSnapshot;
 import io.cairn.storage.state.ChangelogFile;
+import io.cairn.storage.state.CompletenessCheck;
 import io.cairn.storage.state.SchemaRows;
 import io.cairn.storage.state.TaskStateFile;
 import java.io.IOException;
@@ -19,14 +20,17 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /**
  * The rows and the operator state in the snapshot of one task. Opening it reads only the list of
  * files and RocksDB's manifest. Only one thread may use an instance.
  */
-public final class StoredRows {
+public final class StoredRows implements CompletenessCheck.Snapshot {
   /** The column family with the schemas and other metadata. */
   public static final String METADATA = Manifest.DEFAULT_FAMILY;
 
@@ -70,6 +74,36 @@ public final class StoredRows {
       all.add(cursor.value());
     }
     return all;
+  }
+
+  /**
+   * Checks that the snapshot has every file that RocksDB's manifest lists, and every state that its
+   * task had.
+   *
+   * @throws CorruptSnapshotException if a restore would fail for one of these reasons
+   */
+  public void checkComplete() throws IOException {
+    var unused = filesByLevel();
+    CompletenessCheck.check(this, task);
+  }
+
+  @Override
+  public Optional<byte[]> smallFile(String name) throws IOException {
+    return files.containsKey(name) ? Optional.of(whole(name)) : Optional.empty();
+  }
+
+  @Override
+  public Set<String> families() {
+    return live.keySet();
+  }
+
+  @Override
+  public void forEachRow(String family, BiConsumer<byte[], byte[]> visitor) throws IOException {
+    byte[] afterAllKeyGroups = {-1};
+    for (RowCursor all = rows(family, new byte[0], afterAllKeyGroups, Integer.MAX_VALUE);
+        all.next(); ) {
+      visitor.accept(all.key(), all.value());
+    }
   }
 
   /** Reads the task's operator state. */
