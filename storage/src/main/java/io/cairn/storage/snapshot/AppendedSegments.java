@@ -301,6 +301,7 @@ final class AppendedSegments {
     private final Slot slot;
     private final Segment segment;
     private final long start;
+    private long end;
     private boolean over;
 
     Turn(Slot slot, Segment segment, SegmentOutput.Gate gate) {
@@ -332,8 +333,14 @@ final class AppendedSegments {
     }
 
     @Override
+    public Map<String, Long> lengths() {
+      return Map.of(lastSegment(), end);
+    }
+
+    @Override
     public void close() throws IOException {
       segment.out.pad();
+      end = segment.out.position();
       segment.file.sync();
       if (lost.contains(segment.blobPath)) {
         throw new NoSuchFileException(segment.blobPath, null, "was deleted while it was open");

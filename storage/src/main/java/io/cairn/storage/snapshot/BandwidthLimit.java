@@ -23,6 +23,10 @@ final class BandwidthLimit {
   private final LongSupplier nanoClock;
   private long bytesPerSecond;
   private long freeAtNanos;
+
+  /** The same time if only the bytes of small uploads counted. */
+  private long freeForSmallAtNanos;
+
   private long taken;
 
   /** Creates a limit. A rate of 0 means unlimited. The clock must be monotonic. */
@@ -30,6 +34,7 @@ final class BandwidthLimit {
     this.bytesPerSecond = bytesPerSecond;
     this.nanoClock = nanoClock;
     this.freeAtNanos = nanoClock.getAsLong() - BURST_NANOS;
+    this.freeForSmallAtNanos = freeAtNanos;
   }
 
   /** Changes the limit. Reservations made under the old limit no longer delay later ones. */
@@ -42,6 +47,9 @@ final class BandwidthLimit {
     long now = nanoClock.getAsLong();
     if (freeAtNanos - now > 0) {
       freeAtNanos = now;
+    }
+    if (freeForSmallAtNanos - now > 0) {
+      freeForSmallAtNanos = now;
     }
   }
 
@@ -57,10 +65,26 @@ final class BandwidthLimit {
       return 0;
     }
     long now = nanoClock.getAsLong();
-    if (now - freeAtNanos > BURST_NANOS) {
-      freeAtNanos = now - BURST_NANOS;
-    }
-    freeAtNanos += (long) (bytes * NANOS_PER_SECOND / bytesPerSecond);
+    freeAtNanos = after(freeAtNanos, bytes, now);
     return Math.max(0, freeAtNanos - now);
+  }
+
+  /**
+   * Works like {@link #reserve} for a small upload, which waits only for other small uploads. The
+   * large ones make up for its bytes.
+   */
+  synchronized long reserveSmall(int bytes) {
+    long unused = reserve(bytes);
+    if (bytesPerSecond == 0) {
+      return 0;
+    }
+    long now = nanoClock.getAsLong();
+    freeForSmallAtNanos = after(freeForSmallAtNanos, bytes, now);
+    return Math.max(0, freeForSmallAtNanos - now);
+  }
+
+  private long after(long freeAt, int bytes, long now) {
+    long from = now - freeAt > BURST_NANOS ? now - BURST_NANOS : freeAt;
+    return from + (long) (bytes * NANOS_PER_SECOND / bytesPerSecond);
   }
 }

@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each file is split into pieces, called <i>blocks</i>. The blocks are appended to
  * <i>segments</i>, which are large files in the blob store. A file is skipped if it can be reused
- * from the <i>base</i>, which is an earlier snapshot of the same task.
+ * from the <i>base</i>, which is an earlier snapshot of the same task. Some blocks of such a file
+ * are written again if they are in {@link SparseSegments}.
  */
 final class MemberWriter {
   /**
@@ -27,6 +31,7 @@ final class MemberWriter {
   private final UploadRequest request;
 
   private final Map<SnapshotFile, SnapshotIndex.StoredFile> reusable;
+  private final Set<SnapshotIndex.Block> moved = new HashSet<>();
   private final byte[] buffer;
   private final long totalBytes;
   private long writtenBytes;
@@ -35,13 +40,37 @@ final class MemberWriter {
    * Creates a writer. All writers that use the same {@link SegmentSeries} share one buffer, so they
    * must not write at the same time.
    */
-  MemberWriter(UploadRequest request, List<SnapshotIndex> bases) {
+  MemberWriter(UploadRequest request, List<SnapshotIndex> bases, Set<String> sparse) {
     this.request = request;
 
     this.reusable = BaseFiles.reusable(bases, request.local().files());
-    totalBytes =
+    long newBytes =
         request.local().files().stream().mapToLong(file -> file.length() - reusedBytes(file)).sum();
+    totalBytes = newBytes + chooseMoved(sparse, Math.max(BLOCK_BYTES, newBytes / 2));
     this.buffer = new byte[(int) Math.min(BLOCK_BYTES, totalBytes)];
+  }
+
+  /** Chooses blocks of reused files that are in sparse segments, and returns their size. */
+  private long chooseMoved(Set<String> sparse, long maxBytes) {
+    long bytes = 0;
+    for (SnapshotFile file : request.local().files()) {
+      SnapshotIndex.StoredFile stored = reusable.get(file);
+      // The next materialization replaces a changelog within seconds.
+      if (stored == null
+          || !stored.file().equals(file)
+          || file.isChangelog()
+          || Collections.disjoint(sparse, stored.segments())) {
+        continue;
+      }
+      for (SnapshotIndex.Block block : stored.blocks()) {
+        if (sparse.contains(block.segment())
+            && block.length() <= Math.min(BLOCK_BYTES, maxBytes - bytes)) {
+          moved.add(block);
+          bytes += block.length();
+        }
+      }
+    }
+    return bytes;
   }
 
   private long reusedBytes(SnapshotFile file) {
@@ -73,9 +102,42 @@ final class MemberWriter {
     for (SnapshotFile file : request.local().files()) {
       SnapshotIndex.StoredFile stored = reusable.get(file);
       files.add(
-          stored != null && stored.file().equals(file) ? stored : write(file, stored, segments));
+          stored != null && stored.file().equals(file)
+              ? move(stored, segments)
+              : write(file, stored, segments));
     }
     return new SnapshotIndex(files);
+  }
+
+  /** Writes the chosen blocks of a reused file again, and returns where its blocks are then. */
+  private SnapshotIndex.StoredFile move(SnapshotIndex.StoredFile stored, SegmentTarget segments)
+      throws IOException {
+    if (moved.isEmpty() || stored.blocks().stream().noneMatch(moved::contains)) {
+      return stored;
+    }
+    List<SnapshotIndex.Block> blocks = new ArrayList<>();
+    long position = 0;
+    for (SnapshotIndex.Block block : stored.blocks()) {
+      if (moved.contains(block) && readAgain(stored.file(), position, block)) {
+        blocks.add(segments.appendBlock(buffer, block.length()));
+        writtenBytes += block.length();
+        request.progress().uploaded(writtenBytes, totalBytes);
+      } else {
+        blocks.add(block);
+      }
+      position += block.length();
+    }
+    return new SnapshotIndex.StoredFile(stored.file(), blocks);
+  }
+
+  /** Reads a block into the buffer. If the local file is damaged, the stored block must stay. */
+  private boolean readAgain(SnapshotFile file, long position, SnapshotIndex.Block block) {
+    try (InputStream in = request.local().open(file, position)) {
+      return in.readNBytes(buffer, 0, block.length()) == block.length()
+          && Crc32c.of(buffer, 0, block.length()) == block.crc32c();
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   /** Writes a file, or what follows the part of it that is stored already. */

@@ -18,6 +18,11 @@ record SegmentKey(String jobRoot, long checkpointId, long attempt, String agentI
     return parts.length > 1 ? parts[1] : jobRoot;
   }
 
+  /** Returns whether the segments go into the directory of a savepoint, which is never a base. */
+  boolean isOfSavepoint() {
+    return jobRoot.contains("/savepoints/");
+  }
+
   /** Returns a new, unique segment path, relative to the job's directory. */
   String newSegmentPath(String mark) {
     return "segments/"

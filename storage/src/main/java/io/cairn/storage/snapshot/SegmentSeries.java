@@ -3,8 +3,8 @@ package io.cairn.storage.snapshot;
 import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -38,10 +38,10 @@ final class SegmentSeries implements SegmentTarget {
   private final Executor closers;
 
   /**
-   * The paths of the segments that this series has begun to close, whether or not closing
-   * succeeded.
+   * The lengths of the segments that this series has begun to close, by their paths, whether or not
+   * closing succeeded.
    */
-  private final List<String> closed = new ArrayList<>();
+  private final Map<String, Long> closed = new LinkedHashMap<>();
 
   private final long leastBytes;
   private long segmentBytes;
@@ -122,6 +122,11 @@ final class SegmentSeries implements SegmentTarget {
     return current.path();
   }
 
+  @Override
+  public Map<String, Long> lengths() {
+    return closed;
+  }
+
   /** Closes the last segment and waits until all segments are durable. */
   @Override
   public void close() throws IOException {
@@ -137,7 +142,7 @@ final class SegmentSeries implements SegmentTarget {
     SegmentOutput full = current;
     full.finish();
     awaitClosing();
-    closed.add(full.path());
+    closed.put(full.path(), full.position());
     closing =
         CompletableFuture.runAsync(
             () -> {
@@ -166,7 +171,7 @@ final class SegmentSeries implements SegmentTarget {
   public void remove() {
     closing.handle((done, failure) -> null).join();
     current.abort();
-    for (String path : closed) {
+    for (String path : closed.keySet()) {
       try {
         store.delete(blobPath(path));
       } catch (IOException e) {

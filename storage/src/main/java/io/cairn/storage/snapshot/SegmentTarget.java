@@ -1,6 +1,7 @@
 package io.cairn.storage.snapshot;
 
 import java.io.IOException;
+import java.util.Map;
 
 /**
  * Where one group of snapshots is written. One thread uses it, and ends with {@link #close} or
@@ -20,6 +21,9 @@ interface SegmentTarget {
 
   /** Returns the path of the segment that was written last, relative to the job's directory. */
   String lastSegment();
+
+  /** Returns, after {@link #close}, the length of each segment that the group has written to. */
+  Map<String, Long> lengths();
 
   /** Waits until everything is durable. */
   void close() throws IOException;

@@ -16,6 +16,10 @@ import java.util.concurrent.CompletableFuture;
  * reaches {@link #MAX_GROUP_BYTES}. The futures of all these snapshots complete together when the
  * segment is durable. Frequent checkpoints instead share {@link AppendedSegments}.
  *
+ * <p>The checkpoints of different jobs and their savepoints are uploaded side by side. {@link
+ * UploadLanes} keeps large uploads from holding up small ones, and {@link SparseSegments} keeps a
+ * few old files from holding on to large segments.
+ *
  * <p>After a failure, the whole segment is written again under a new name, with exponential
  * backoff. Retries normally continue until the upload succeeds or is cancelled. They end with a
  * failure only if the blob store explicitly refuses the write several times in a row, for example
@@ -38,7 +42,7 @@ public final class SegmentUploader implements AutoCloseable {
    * Creates an uploader for the given store. It uploads nothing before {@link #start} is called.
    */
   public SegmentUploader(BlobStore store, UploadSettings settings) {
-    this.queue = new UploadQueue();
+    this.queue = new UploadQueue(settings.workers());
     this.workers = new UploadWorkers(store, settings, queue);
   }
 
@@ -116,7 +120,7 @@ public final class SegmentUploader implements AutoCloseable {
    */
   public void cancelAttempts(String jobRoot, long lastAttempt) {
     queue.cancelIf(key -> key.jobRoot().equals(jobRoot) && key.attempt() <= lastAttempt);
-    workers.appended().endAttempts(jobRoot, lastAttempt);
+    workers.endAttempts(jobRoot, lastAttempt);
   }
 
   /**

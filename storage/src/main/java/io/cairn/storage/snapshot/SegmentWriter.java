@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
@@ -34,21 +35,24 @@ final class SegmentWriter {
   private final Executor closers;
   private final StoredIndexes indexes;
   private final AppendedSegments appended;
+  private final SparseSegments sparse;
+  private final UploadLanes lanes;
+
+  /** What the writer shares with the rest of the uploader. */
+  record Shared(
+      UploadQueue queue, BandwidthLimit limit, AppendedSegments appended, SparseSegments sparse) {}
 
   /** Creates a writer. Each full segment is closed on a thread of {@code closers}. */
-  SegmentWriter(
-      BlobStore store,
-      UploadQueue queue,
-      BandwidthLimit limit,
-      long segmentBytes,
-      Executor closers,
-      AppendedSegments appended) {
-    this.appended = appended;
+  SegmentWriter(BlobStore store, UploadSettings settings, Executor closers, Shared shared) {
     this.store = store;
-    this.segmentBytes = segmentBytes;
+    this.segmentBytes = settings.segmentBytes();
     this.closers = closers;
-    this.queue = queue;
-    this.limit = limit;
+    this.queue = shared.queue();
+    this.limit = shared.limit();
+    this.appended = shared.appended();
+    this.sparse = shared.sparse();
+    // A lane has room for two checkpoints, so that one savepoint holds up nothing at all.
+    this.lanes = new UploadLanes(2 * settings.workers());
     this.indexes = new StoredIndexes(store);
   }
 
@@ -66,12 +70,13 @@ final class SegmentWriter {
   @Nullable MemberFailure write(SegmentGroup group) throws IOException {
     group.pause(0);
     queue.accept(group);
-    try {
+    try (UploadLanes.Turn turn = lanes.turnOf(group)) {
       Planned first = plan(group.members().get(0));
-      SegmentTarget segments = targetFor(group, first);
+      turn.awaitRoomFor(first.writer().totalBytes());
+      SegmentTarget segments = targetFor(group, turn, first);
       List<MemberUpload> uploads = new ArrayList<>();
       try {
-        MemberFailure failure = writeMembers(group, first, segments, uploads);
+        MemberFailure failure = writeMembers(group, turn, first, segments, uploads);
         if (failure != null) {
           segments.remove();
           return failure;
@@ -90,16 +95,22 @@ final class SegmentWriter {
 
   /** A member with the indexes that it builds on, and with what it has to write. */
   private record Planned(
-      UploadMember member, Map<StoredSnapshot, SnapshotIndex> bases, MemberWriter writer) {}
+      UploadMember member,
+      Map<StoredSnapshot, SnapshotIndex> bases,
+      MemberWriter writer,
+      Set<String> sparse) {}
 
   private Planned plan(UploadMember member) throws IOException {
     Map<StoredSnapshot, SnapshotIndex> bases = baseIndexes(member);
-    return new Planned(
-        member, bases, new MemberWriter(member.request(), List.copyOf(bases.values())));
+    Set<String> toLeave = sparse.of(member.key());
+    MemberWriter writer = new MemberWriter(member.request(), List.copyOf(bases.values()), toLeave);
+    return new Planned(member, bases, writer, toLeave);
   }
 
-  private SegmentTarget targetFor(SegmentGroup group, Planned first) throws IOException {
-    SegmentOutput.Gate gate = bytes -> group.pause(limit.reserve(bytes));
+  private SegmentTarget targetFor(SegmentGroup group, UploadLanes.Turn turn, Planned first)
+      throws IOException {
+    SegmentOutput.Gate gate =
+        bytes -> group.pause(turn.isSmall() ? limit.reserveSmall(bytes) : limit.reserve(bytes));
     UploadRequest request = first.member().request();
     SegmentTarget open =
         first.member().appends() && first.writer().totalBytes() <= AppendedSegments.MAX_APPEND_BYTES
@@ -109,14 +120,19 @@ final class SegmentWriter {
   }
 
   private @Nullable MemberFailure writeMembers(
-      SegmentGroup group, Planned first, SegmentTarget segments, List<MemberUpload> uploads)
+      SegmentGroup group,
+      UploadLanes.Turn turn,
+      Planned first,
+      SegmentTarget segments,
+      List<MemberUpload> uploads)
       throws IOException {
     Deque<UploadMember> next = new ArrayDeque<>(group.members());
     while (!next.isEmpty()) {
       UploadMember member = next.remove();
       try {
         Planned planned = uploads.isEmpty() ? first : plan(member);
-        if (segments.position() + planned.writer().totalBytes() > SegmentUploader.MAX_GROUP_BYTES) {
+        long bytes = segments.position() + planned.writer().totalBytes();
+        if (bytes > SegmentUploader.MAX_GROUP_BYTES) {
           if (!uploads.isEmpty()) {
             next.addFirst(member);
             putBackAll(group, next);
@@ -124,7 +140,8 @@ final class SegmentWriter {
           }
           queue.stopAccepting(group);
         }
-        uploads.add(upload(member.request(), segments, planned.writer(), planned.bases()));
+        turn.awaitRoomFor(bytes);
+        uploads.add(upload(planned, segments));
       } catch (LocalReadException e) {
         return new MemberFailure(member, e.failure());
       }
@@ -146,6 +163,8 @@ final class SegmentWriter {
     for (MemberUpload upload : uploads) {
       indexes.remember(group.key().jobRoot(), upload.result(), upload.index());
     }
+    sparse.written(
+        group.key(), segments.lengths(), uploads.stream().map(MemberUpload::index).toList());
     // COMMIT POINT: the segments are durable, so their snapshots may be referenced from now on.
     if (!group.complete(uploads.stream().map(MemberUpload::result).toList())) {
       segments.remove();
@@ -155,16 +174,18 @@ final class SegmentWriter {
 
   private record MemberUpload(StoredSnapshot result, SnapshotIndex index) {}
 
-  private static MemberUpload upload(
-      UploadRequest request,
-      SegmentTarget segments,
-      MemberWriter writer,
-      Map<StoredSnapshot, SnapshotIndex> bases)
-      throws IOException {
+  private static MemberUpload upload(Planned planned, SegmentTarget segments) throws IOException {
+    UploadRequest request = planned.member().request();
+    MemberWriter writer = planned.writer();
     SnapshotIndex index = writer.writeBlocks(segments);
     StoredSnapshot base = request.base();
-    if (base != null && bases.containsKey(base)) {
-      index = index.inheriting(bases.get(base), SnapshotIndex.Location.of(base));
+    if (base != null && planned.bases().containsKey(base)) {
+      SnapshotIndex shorter =
+          index.inheriting(planned.bases().get(base), SnapshotIndex.Location.of(base));
+      SnapshotIndex.Parent parent = shorter.parent();
+      if (parent != null && !planned.sparse().contains(parent.location().segment())) {
+        index = shorter;
+      }
     }
     byte[] encoded = index.encode();
     if (encoded.length > StoredSnapshot.MAX_INDEX_BYTES) {

@@ -27,10 +27,20 @@ final class UploadQueue {
   /** The maximum number of queued requests: 1,000 tasks times 64 concurrent checkpoints. */
   static final int MAX_WAITING = 64_000;
 
+  /** The most groups at once, each of which has a thread. That is enough for 128 busy jobs. */
+  private static final int MAX_WRITING = 256;
+
+  private final int groupsPerKey;
   private final ArrayDeque<UploadMember> waiting = new ArrayDeque<>();
   private final Set<SegmentGroup> writing = new HashSet<>();
   private final Map<SegmentKey, SegmentGroup> accepting = new HashMap<>();
+  private final Map<SegmentKey, Integer> writingByKey = new HashMap<>();
   private boolean closed;
+
+  /** Creates a queue that lets each checkpoint write this many groups at once. */
+  UploadQueue(int groupsPerKey) {
+    this.groupsPerKey = groupsPerKey;
+  }
 
   /**
    * Queues a request. If the queue is closed, the returned future is cancelled.
@@ -68,17 +78,20 @@ final class UploadQueue {
   }
 
   /**
-   * Waits for a request that cannot join an existing group, and starts a new group with the oldest
-   * such request. Returns null once the queue is closed.
+   * Waits for a request that cannot join an existing group and whose checkpoint may have another
+   * one. Starts a new group with the oldest such request. Returns null once the queue is closed.
    */
   synchronized @Nullable SegmentGroup take() throws InterruptedException {
     while (!closed) {
       for (Iterator<UploadMember> members = waiting.iterator(); members.hasNext(); ) {
         UploadMember first = members.next();
-        if (!accepting.containsKey(first.key())) {
+        if (writing.size() < MAX_WRITING
+            && !accepting.containsKey(first.key())
+            && writingByKey.getOrDefault(first.key(), 0) < groupsPerKey) {
           members.remove();
           SegmentGroup group = new SegmentGroup(first);
           writing.add(group);
+          writingByKey.merge(group.key(), 1, Integer::sum);
           accepting.put(group.key(), group);
           return group;
         }
@@ -137,6 +150,10 @@ final class UploadQueue {
   synchronized void done(SegmentGroup group) {
     stopAccepting(group);
     writing.remove(group);
+    writingByKey.computeIfPresent(group.key(), (key, count) -> count == 1 ? null : count - 1);
+    if (!waiting.isEmpty()) {
+      notifyAll();
+    }
   }
 
   /** Cancels all queued and running uploads whose key matches the predicate. */

@@ -8,7 +8,8 @@ import java.time.Duration;
  *
  * @param bytesPerSecond the bandwidth limit that all uploads of the process share, or 0 for no
  *     limit
- * @param workers the number of threads that write segments
+ * @param workers the number of threads that write the segments of one checkpoint of one job. Other
+ *     checkpoints have threads of their own.
  * @param segmentBytes the size at which a segment is closed and a new one is started. Segments are
  *     made larger than this if a snapshot would otherwise need more than {@value
  *     SegmentSeries#MAX_SEGMENTS} of them.

@@ -6,8 +6,6 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutorService;
@@ -19,9 +17,10 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /**
- * The threads that upload snapshots. Each thread takes one group of snapshots at a time from the
- * {@link UploadQueue}. It writes the group into <i>segments</i>, which are large files in the blob
- * store. A failed upload is retried until it succeeds, is cancelled or has been refused too often.
+ * The threads that upload snapshots. Each group of snapshots that the {@link UploadQueue} hands out
+ * gets a thread. That thread writes the group into <i>segments</i>, which are large files in the
+ * blob store. A failed upload is retried until it succeeds, is cancelled or has been refused too
+ * often.
  */
 final class UploadWorkers {
 
@@ -44,7 +43,10 @@ final class UploadWorkers {
   private final SegmentWriter writer;
   private final ExecutorService closers;
   private final AppendedSegments appended;
-  private final List<Thread> threads = new ArrayList<>();
+  private final SparseSegments sparse;
+  private final Thread dispatcher = daemon(this::dispatch, "snapshot-dispatch");
+  private final ExecutorService writers =
+      Executors.newCachedThreadPool(work -> daemon(work, "snapshot-upload"));
 
   /** The processor time spent on all uploads so far. */
   private final AtomicLong nanos = new AtomicLong();
@@ -53,15 +55,21 @@ final class UploadWorkers {
     this.settings = settings;
     this.queue = queue;
     this.limit = new BandwidthLimit(settings.bytesPerSecond(), System::nanoTime);
-    this.closers = Executors.newCachedThreadPool(UploadWorkers::closer);
+    this.closers = Executors.newCachedThreadPool(work -> daemon(work, "snapshot-close"));
     this.appended = new AppendedSegments(store, closers, System::nanoTime);
-    this.writer =
-        new SegmentWriter(
-            store, queue, limit, settings.segmentBytes(), this::closeForWriter, appended);
+    this.sparse = new SparseSegments(settings.segmentBytes());
+    var shared = new SegmentWriter.Shared(queue, limit, appended, sparse);
+    this.writer = new SegmentWriter(store, settings, this::closeForWriter, shared);
   }
 
   AppendedSegments appended() {
     return appended;
+  }
+
+  /** Lets go of what is kept for a job's attempts up to the given one. */
+  void endAttempts(String jobRoot, long last) {
+    appended.endAttempts(jobRoot, last);
+    sparse.endAttempts(jobRoot, last);
   }
 
   void setBytesPerSecond(long bytesPerSecond) {
@@ -69,25 +77,21 @@ final class UploadWorkers {
   }
 
   synchronized void start() {
-    if (!threads.isEmpty()) {
+    if (dispatcher.getState() != Thread.State.NEW) {
       throw new IllegalStateException("started already");
     }
-    for (int i = 0; i < settings.workers(); i++) {
-      Thread thread = new Thread(this::run, "snapshot-upload-" + i);
-      thread.setDaemon(true);
-      threads.add(thread);
-      thread.start();
-    }
+    dispatcher.start();
   }
 
   /** Waits for the threads to end. The queue must be closed first. */
   synchronized void close() {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_MILLIS);
     try {
-      for (Thread thread : threads) {
-        long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
-        thread.join(Math.max(1, left));
-      }
+      dispatcher.join(CLOSE_MILLIS);
+      boolean unusedWriters =
+          writers.awaitTermination(
+              dispatcher.getState() == Thread.State.NEW ? 0 : deadline - System.nanoTime(),
+              TimeUnit.NANOSECONDS);
       appended.close();
       closers.shutdown();
       boolean unused = closers.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
@@ -108,25 +112,35 @@ final class UploadWorkers {
         });
   }
 
-  private static Thread closer(Runnable work) {
-    Thread thread = new Thread(work, "snapshot-close");
+  private static Thread daemon(Runnable work, String name) {
+    Thread thread = new Thread(work, name);
     thread.setDaemon(true);
     return thread;
   }
 
-  private void run() {
+  private void dispatch() {
     try {
-      for (SegmentGroup group = queue.take(); group != null; group = queue.take()) {
-        // Add the job and the checkpoint to every log line of this upload, including the lines that
-        // Hadoop logs.
-        MDC.put("job", group.key().job());
-        MDC.put("checkpoint", Long.toString(group.key().checkpointId()));
-        writeUntilDone(group);
-        MDC.clear();
+      while (true) {
+        SegmentGroup group = queue.take();
+        if (group == null) {
+          return;
+        }
+        writers.execute(() -> write(group));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } finally {
+      writers.shutdown();
     }
+  }
+
+  private void write(SegmentGroup group) {
+    // Add the job and the checkpoint to every log line of this upload, including the lines that
+    // Hadoop logs.
+    MDC.put("job", group.key().job());
+    MDC.put("checkpoint", Long.toString(group.key().checkpointId()));
+    writeUntilDone(group);
+    MDC.clear();
   }
 
   private void writeUntilDone(SegmentGroup group) {

@@ -23,6 +23,16 @@ class BandwidthLimitTest {
   }
 
   @Test
+  void aSmallUploadWaitsOnlyForSmallOnesAndTheLargeOnesMakeUpForIt() {
+    BandwidthLimit limit = new BandwidthLimit(1000, () -> now);
+    assertEquals(10 * SECOND, limit.reserve(10_250));
+
+    assertEquals(0, limit.reserveSmall(250));
+    assertEquals(SECOND, limit.reserveSmall(1000));
+    assertEquals(12 * SECOND, limit.reserve(750));
+  }
+
+  @Test
   void unusedTimeIsNotSavedUp() {
     BandwidthLimit limit = new BandwidthLimit(1000, () -> now);
     now += 3600 * SECOND;
