@@ -73,6 +73,9 @@ record AttemptCleanup(
       if (code != null) {
         code.close();
       }
+      if (runtime != null) {
+        services.agentThread().execute(() -> services.pipeline().stopped(deploy.getJobId()));
+      }
       Directories.delete(directories.root());
     } catch (IOException e) {
       log.atWarn()

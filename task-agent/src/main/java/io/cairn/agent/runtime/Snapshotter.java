@@ -1,6 +1,7 @@
 package io.cairn.agent.runtime;
 
 import io.cairn.agent.OneLine;
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.agent.task.StoreContext;
 import io.cairn.agent.task.TaskSnapshots;
 import io.cairn.agent.task.exchange.Alignment;
@@ -14,13 +15,19 @@ import io.cairn.storage.state.StateMetrics;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Takes the local snapshots of one task. The task's thread captures the state at the barrier. A
@@ -28,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * snapshot to the listener.
  */
 final class Snapshotter implements TaskSnapshots {
+  private static final Logger log = LoggerFactory.getLogger(Snapshotter.class);
   private static final ThreadMXBean CLOCK = ManagementFactory.getThreadMXBean();
 
   private final int task;
@@ -47,6 +55,9 @@ final class Snapshotter implements TaskSnapshots {
   private final Object reporting = new Object();
 
   private boolean closed;
+
+  /** The finished snapshots that wait for a sink's files. The same lock guards them. */
+  private final Set<LocalSnapshot> waiting = Collections.newSetFromMap(new IdentityHashMap<>());
 
   Snapshotter(int task, StoreContext context, ChainServices services) {
     this.task = task;
@@ -97,11 +108,13 @@ final class Snapshotter implements TaskSnapshots {
 
   /**
    * Prevents any further reports of snapshots. If a report is in progress, this method waits for
-   * it.
+   * it. Nobody else knows of a snapshot that has not been reported, so this class deletes it.
    */
   void close() {
     synchronized (reporting) {
       closed = true;
+      waiting.forEach(snapshot -> discard(snapshot.directory()));
+      waiting.clear();
     }
   }
 
@@ -116,8 +129,11 @@ final class Snapshotter implements TaskSnapshots {
    */
   private Optional<PendingSnapshot> begin(long checkpointId)
       throws CorruptStateException, InterruptedException {
+    Path directory = directories.snapshot(task, checkpointId);
+    PendingSnapshot pending = null;
     try {
-      return Optional.of(store.beginSnapshot(directories.snapshot(task, checkpointId)));
+      pending = store.beginSnapshot(directory);
+      return Optional.of(pending);
     } catch (CorruptStateException e) {
       throw e;
     } catch (IOException e) {
@@ -128,6 +144,10 @@ final class Snapshotter implements TaskSnapshots {
       }
       decline(checkpointId, e);
       return Optional.empty();
+    } finally {
+      if (pending == null) {
+        discard(directory);
+      }
     }
   }
 
@@ -142,6 +162,13 @@ final class Snapshotter implements TaskSnapshots {
       LocalSnapshot local = pending.finishSmallInMemory();
       long beside = CLOCK.getCurrentThreadCpuTime() - before + pending.flushNanos();
       Finished finished = new Finished(local, beside, pending.recycler());
+      synchronized (reporting) {
+        if (closed) {
+          discard(local.directory());
+          return;
+        }
+        waiting.add(local);
+      }
       if (outside.isDone()) {
         report(atBarrier, finished);
       } else {
@@ -187,8 +214,8 @@ final class Snapshotter implements TaskSnapshots {
             atBarrier.metrics(),
             finished.recycler());
     synchronized (reporting) {
-      if (closed) {
-        return;
+      if (!waiting.remove(finished.local())) {
+        return; // The task has been stopped.
       }
       try {
         listener.snapshot(task, snapshot);
@@ -198,6 +225,14 @@ final class Snapshotter implements TaskSnapshots {
             snapshot.checkpointId(),
             "its local snapshot cannot be journalled: " + OneLine.of(e));
       }
+    }
+  }
+
+  private static void discard(Path snapshot) {
+    try {
+      Directories.delete(snapshot);
+    } catch (IOException e) {
+      log.warn("cannot delete the local snapshot {}: {}", snapshot, OneLine.of(e));
     }
   }
 

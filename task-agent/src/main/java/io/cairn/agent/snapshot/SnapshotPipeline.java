@@ -261,6 +261,16 @@ public final class SnapshotPipeline {
     }
   }
 
+  /**
+   * Notes that tasks of a job have stopped. If the job had ended before they did, this deletes the
+   * snapshots that they have taken since.
+   */
+  public void stopped(long jobId) {
+    if (!views.containsKey(jobId)) {
+      dropJob(jobId);
+    }
+  }
+
   /** Returns whether no snapshot is being uploaded or waits for its upload. */
   public boolean isIdle() {
     return beingTaken.get() == 0 && uploads.isEmpty();

@@ -28,7 +28,7 @@ class TaskMetersTest {
     return task(7);
   }
 
-  private static TaskIdentity task(long jobId) {
+  static TaskIdentity task(long jobId) {
     JobDefinition job =
         JobDefinition.of(
             (graph, arguments) ->

@@ -10,6 +10,7 @@ import io.cairn.protocol.v1.RunningCheckpoint;
 import io.cairn.protocol.v1.SnapshotHandle;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
+import io.cairn.storage.blob.InMemoryBlobStore;
 import io.cairn.storage.snapshot.SegmentUploader;
 import io.cairn.storage.snapshot.UploadSettings;
 import io.cairn.storage.state.KeyedStateStore;
@@ -115,6 +116,28 @@ class SnapshotPipelineTest {
       pipeline.view(running(1).toBuilder().setAttempt(2).build());
       assertEquals(Set.of(), reports.resumed());
       assertEquals(List.of(), local.ofJob(JOB), "nobody can restore it");
+    }
+  }
+
+  @Test
+  void aSnapshotThatATaskTakesAfterItsJobHasEndedGoesWhenTheTaskStops() throws Exception {
+    try (SegmentUploader uploader =
+        new SegmentUploader(new InMemoryBlobStore(), UploadSettings.ofBytesPerSecond(0))) {
+      LocalSnapshots local = LocalSnapshots.open(root.resolve("snapshots"));
+      Acks reports = new Acks(ConcurrentHashMap.newKeySet());
+      SnapshotPipeline pipeline =
+          new SnapshotPipeline("a1", local, uploader, reports, Runnable::run, Runnable::run);
+      pipeline.view(running(1));
+      pipeline.taken(id(2), "count/0", snapshot(local, 2));
+      pipeline.stopped(JOB);
+      assertEquals(List.of(id(2)), local.ofJob(JOB), "a job that goes on may still need it");
+
+      pipeline.view(JobView.newBuilder().setJobId(JOB).setEnded(true).build());
+      pipeline.taken(id(3), "count/0", snapshot(local, 3));
+      pipeline.stopped(JOB);
+
+      assertTrue(pipeline.isIdle());
+      assertEquals(List.of(), List.of(root.resolve("snapshots").toFile().list()));
     }
   }
 
