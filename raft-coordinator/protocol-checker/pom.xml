@@ -25,6 +25,11 @@
       <groupId>io.cairn</groupId>
       <artifactId>cairn-checkpoint-protocol</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.cairn</groupId>
+      <artifactId>cairn-test-servers</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <profiles>

@@ -3,6 +3,7 @@ package io.cairn.coordinator.checker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.servers.junit.PlantedSource;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,7 +37,8 @@ class PlantedProtocolBugsTest {
   }
 
   private PlantedSource edit(String type, String right, String wrong) throws Exception {
-    return new PlantedSource(directory, type, right, wrong);
+    Path sources = Path.of("../checkpoint-protocol/src/main/java/io/cairn/coordinator/protocol");
+    return new PlantedSource(directory).edit(sources.resolve(type + ".java"), right, wrong);
   }
 
   @SuppressWarnings("unchecked") // Run implements that interface

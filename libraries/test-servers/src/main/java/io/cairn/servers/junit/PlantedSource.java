@@ -1,4 +1,4 @@
-package io.cairn.coordinator.checker;
+package io.cairn.servers.junit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -8,31 +8,38 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
 
-/** Loads the protocol and the checker anew, with one edit in a source file of the protocol. */
-final class PlantedSource extends ClassLoader {
-  private static final Path SOURCES =
-      Path.of("../checkpoint-protocol/src/main/java/io/cairn/coordinator/protocol");
-
+/**
+ * Loads Cairn's classes anew, with bugs that are planted in the text of their sources. A test uses
+ * this to prove that a checker finds these bugs.
+ */
+public final class PlantedSource extends ClassLoader {
   private final Path classes;
 
-  /** Compiles the edited file into an empty directory. The text must occur exactly once. */
-  PlantedSource(Path directory, String type, String right, String wrong) throws IOException {
+  /** Creates a loader that compiles the edited files into an empty directory. */
+  public PlantedSource(Path directory) {
     super(PlantedSource.class.getClassLoader());
     this.classes = directory;
-    String source = Files.readString(SOURCES.resolve(type + ".java")).replaceAll("\\s+\\.", ".");
-    Matcher matcher = Pattern.compile(Pattern.quote(right)).matcher(source);
-    assertEquals(1, matcher.results().count(), "occurrences of '" + right + "' in " + type);
+  }
+
+  /**
+   * Compiles a source file with one edit, before any class is loaded. The text must occur exactly
+   * once, after the white space before each dot has been removed.
+   */
+  public PlantedSource edit(Path file, String right, String wrong) throws IOException {
+    String source = Files.readString(file).replaceAll("\\s+\\.", ".");
+    long found = Pattern.compile(Pattern.quote(right)).matcher(source).results().count();
+    assertEquals(1, found, "occurrences of '" + right + "' in " + file);
     Path edited =
-        Files.writeString(directory.resolve(type + ".java"), source.replace(right, wrong));
+        Files.writeString(classes.resolve(file.getFileName()), source.replace(right, wrong));
     ByteArrayOutputStream errors = new ByteArrayOutputStream();
     int code =
         ToolProvider.getSystemJavaCompiler()
-            .run(null, null, errors, "-proc:none", "-d", directory.toString(), edited.toString());
+            .run(null, null, errors, "-proc:none", "-d", classes.toString(), edited.toString());
     assertEquals(0, code, errors.toString(StandardCharsets.UTF_8));
+    return this;
   }
 
   @Override
@@ -40,10 +47,14 @@ final class PlantedSource extends ClassLoader {
     if (!name.startsWith("io.cairn.")) {
       return super.loadClass(name, resolve);
     }
-    Class<?> loaded = findLoadedClass(name);
-    if (loaded != null) {
-      return loaded;
+    synchronized (getClassLoadingLock(name)) {
+      Class<?> loaded = findLoadedClass(name);
+      return loaded == null ? findClass(name) : loaded;
     }
+  }
+
+  @Override
+  protected Class<?> findClass(String name) throws ClassNotFoundException {
     String file = name.replace('.', '/') + ".class";
     Path edited = classes.resolve(file);
     try (InputStream in =
