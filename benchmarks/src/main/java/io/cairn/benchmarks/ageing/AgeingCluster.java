@@ -1,7 +1,9 @@
 package io.cairn.benchmarks.ageing;
 
 import io.cairn.admin.AdminClient;
+import io.cairn.admin.answer.LibraryRef;
 import io.cairn.agent.snapshot.Directories;
+import io.cairn.cli.demo.JobJar;
 import io.cairn.localcluster.Agents;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
@@ -14,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -39,6 +42,7 @@ final class AgeingCluster implements Closeable {
 
   private final LocalCluster processes;
   private final int heapMebibytes;
+  private final Map<Class<?>, LibraryRef> libraries = new HashMap<>();
   private long leaderChanges;
   private int leaderKills;
   private int addedAgents;
@@ -123,6 +127,18 @@ final class AgeingCluster implements Closeable {
   /** Creates a directory for the input or the output of jobs. */
   Path directory(String name) throws IOException {
     return Files.createDirectories(processes.directory().resolve(name));
+  }
+
+  /** Uploads the jar that has a class, once. */
+  LibraryRef uploadLibraryOf(Class<?> member) throws IOException, InterruptedException {
+    LibraryRef library = libraries.get(member);
+    if (library == null) {
+      String name = member.getSimpleName() + ".jar";
+      Path jar = JobJar.withLibraries(directory("libraries").resolve(name), member);
+      library = new LibraryRef(admin().uploadLibrary(jar).sha256(), name);
+      libraries.put(member, library);
+    }
+    return library;
   }
 
   long leaderChanges() {

@@ -1,5 +1,6 @@
 package io.cairn.benchmarks.ageing;
 
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.ReportOptions;
 import io.cairn.benchmarks.report.Target;
@@ -37,6 +38,13 @@ public final class AgeingCommand implements Callable<Integer> {
   private boolean brief;
 
   @Option(
+      names = "--outbox",
+      description =
+          "Only compare the barriers of two state stores with an outbox, after 1,000 and after"
+              + " 100,000 checkpoints. This needs no cluster.")
+  private boolean outbox;
+
+  @Option(
       names = "--flink-home",
       paramLabel = "DIRECTORY",
       description = "An installation of Flink. Default: the jars that bin/bench has collected.")
@@ -48,6 +56,9 @@ public final class AgeingCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    if (outbox) {
+      return measureOutbox();
+    }
     if (!PostgresServer.possible()) {
       System.err.println("bench: the jobs write to PostgreSQL; install the package postgresql");
       return 2;
@@ -56,11 +67,12 @@ public final class AgeingCommand implements Callable<Integer> {
     BenchReport report = new BenchReport("ageing");
     long begun = System.nanoTime();
     try (OutputTable table = OutputTable.start();
-        AgeingCluster cluster = AgeingCluster.start(plan.heapMebibytes(), keep)) {
+        AgeingCluster cluster = AgeingCluster.start(plan.heapMebibytes(), keep);
+        DeliveryJobs delivery = new DeliveryJobs(cluster, table)) {
       if (keep) {
         System.err.println("kept: " + cluster.processes().directory());
       }
-      AgeingRun run = new AgeingRun(plan, cluster, table, flinkHome);
+      AgeingRun run = new AgeingRun(plan, cluster, table, delivery, flinkHome);
       Path log = cluster.processes().directory().resolve("samples.txt");
       List<Sample> samples = run.run(sample -> note(sample, begun, log));
       List<Trend> trends =
@@ -74,6 +86,18 @@ public final class AgeingCommand implements Callable<Integer> {
       report.detail("samples", samples.stream().map(Sample::values).toList());
       output.publish(report);
       return growing == 0 ? 0 : 1;
+    }
+  }
+
+  private int measureOutbox() throws IOException {
+    BenchReport report = new BenchReport("ageing");
+    Path work = Files.createTempDirectory("cairn-ageing-");
+    try {
+      boolean level = OutboxBarriers.measure(work, report);
+      output.publish(report);
+      return level ? 0 : 1;
+    } finally {
+      Directories.delete(work);
     }
   }
 

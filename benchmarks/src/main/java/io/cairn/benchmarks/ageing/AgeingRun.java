@@ -5,7 +5,6 @@ import io.cairn.localcluster.Await;
 import io.cairn.localcluster.JobHandle;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,13 +38,20 @@ final class AgeingRun {
   private final Probes probes;
   private final SmallJobs small;
   private final VisitsJobs visits;
+  private final DeliveryJobs delivery;
   private final @Nullable FlinkJobs flink;
   private final List<JobHandle> lasting = new ArrayList<>();
   private final List<Sample> samples = new ArrayList<>();
 
   /** Submits the jobs that run from the beginning to the end. */
-  AgeingRun(AgeingPlan plan, AgeingCluster cluster, OutputTable table, Path flinkHome)
-      throws IOException, InterruptedException {
+  AgeingRun(
+      AgeingPlan plan,
+      AgeingCluster cluster,
+      OutputTable table,
+      DeliveryJobs delivery,
+      Path flinkHome)
+      throws Exception {
+    this.delivery = delivery;
     this.plan = plan;
     this.cluster = cluster;
     this.table = table;
@@ -54,6 +60,7 @@ final class AgeingRun {
     this.flink = plan.startsMuch() ? new FlinkJobs(cluster, flinkHome) : null;
     this.visits = new VisitsJobs(cluster, table, plan.intervals().steadyMillis());
     lasting.addAll(List.of(visits.steady(), visits.restless()));
+    lasting.addAll(delivery.start());
     if (flink != null) {
       lasting.add(flink.steady());
     }
@@ -103,6 +110,9 @@ final class AgeingRun {
       replaceAgent();
       visits.sampleDurations(sample);
     }
+    if (full) {
+      delivery.sampleDurations(sample);
+    }
     calm(due.checkpoints(), full ? READINGS : 1, sample);
     if (full) {
       probes.sampleRest(sample, lasting, round);
@@ -111,12 +121,13 @@ final class AgeingRun {
     readings.get();
     sizes.addTo(sample);
     sample.put(Quantity.MARKS, "", (double) table.marks());
-    // Besides the versions of the visits, the small jobs and each Flink job have a jar.
+    // Besides the versions of the visits, the small jobs, the delivering jobs and each Flink job
+    // have a jar.
     sample.takenAt(
         new Sample.Age(
             events(),
-            visits.upgrades() + 4L,
-            visits.sinkStarts(),
+            visits.upgrades() + 5L,
+            visits.sinkStarts() + delivery.databaseAttempts(),
             flink == null ? 0 : flink.files()));
     return sample;
   }
@@ -171,7 +182,12 @@ final class AgeingRun {
 
   private Events events() throws InterruptedException {
     long jobs =
-        small.finished() + plan.intervals().endlessJobs() + 3 + visits.freshJobs() + flinkJobs();
+        small.finished()
+            + plan.intervals().endlessJobs()
+            + 3
+            + visits.freshJobs()
+            + delivery.submitted()
+            + flinkJobs();
     return new Events(checkpoints(), jobs, visits.restarts(), cluster.leaderChanges());
   }
 
@@ -180,10 +196,11 @@ final class AgeingRun {
   }
 
   /** Ends the jobs, checks their output, and adds the numbers of events to the report. */
-  void finish(BenchReport report) throws IOException, InterruptedException, SQLException {
+  void finish(BenchReport report) throws Exception {
     Events events = events();
     report.setting("checkpoints", events.checkpoints());
     report.setting("of the steady job", visits.steady().info().counts().completed());
+    long delivered = delivery.finish(report);
     report.setting("submitted jobs", events.jobs());
     report.setting("of them Flink jobs", flinkJobs());
     report.setting("restarts", events.restarts());
@@ -193,7 +210,8 @@ final class AgeingRun {
     report.setting("leader changes", events.leaderChanges());
     report.setting("of them by kills", cluster.leaderKills());
     report.setting("new agents", cluster.addedAgents());
-    report.setting("exact rows", visits.finish() + (flink == null ? 0 : flink.finish()));
+    report.setting(
+        "exact rows", delivered + visits.finish() + (flink == null ? 0 : flink.finish()));
   }
 
   /** A part of a round. */

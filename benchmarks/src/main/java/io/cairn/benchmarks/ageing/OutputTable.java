@@ -17,7 +17,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The PostgreSQL server to which each {@link VisitsJob} writes. This class is thread-safe. */
+/** The PostgreSQL server to which the jobs write. This class is thread-safe. */
 final class OutputTable implements Closeable {
   private final Path directory;
   private final PostgresServer server;
@@ -31,12 +31,13 @@ final class OutputTable implements Closeable {
     Path directory = Files.createTempDirectory("cairn-ageing-database-");
     Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
     OutputTable table = new OutputTable(directory, PostgresServer.start(directory));
-    // The table has no key, so a repeated row stays visible.
+    // The tables have no key, so a repeated row stays visible.
     try (Connection connection = DriverManager.getConnection(table.url());
         Statement create = connection.createStatement()) {
       create.execute(
           "create table %s (run text, first bigint, page bigint, weight bigint)"
               .formatted(VisitsJob.TABLE));
+      create.execute("create table %s (run text, number bigint)".formatted(DeliveryJob.TABLE));
     } catch (SQLException e) {
       table.close();
       throw e;
@@ -70,6 +71,22 @@ final class OutputTable implements Closeable {
         }
       }
       return rows;
+    }
+  }
+
+  /** Returns the numbers that one {@link DeliveryJob} has written. */
+  List<String> numbers(String run) throws SQLException {
+    String sql = "select number from %s where run = ?".formatted(DeliveryJob.TABLE);
+    try (Connection connection = DriverManager.getConnection(url());
+        PreparedStatement select = connection.prepareStatement(sql)) {
+      select.setString(1, run);
+      List<String> numbers = new ArrayList<>();
+      try (ResultSet found = select.executeQuery()) {
+        while (found.next()) {
+          numbers.add(found.getString(1));
+        }
+      }
+      return numbers;
     }
   }
 

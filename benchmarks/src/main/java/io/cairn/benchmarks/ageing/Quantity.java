@@ -13,6 +13,7 @@ enum Quantity {
   FLINK_UPLOADED("checkpoint, B", sample -> (8 << 10) + 512 * sample.age().flinkInputs()),
   STATE("state, B"),
   CHECKPOINT_TIME("checkpoint time / fresh", sample -> 2),
+  SNAPSHOT_TIME("snapshot time / fresh", sample -> 2),
   RESTORE_TIME("restore time / fresh", sample -> 2),
   PROCESSOR_TIME("CPU per checkpoint, ms"),
   START_TIME("CPU for a start, ms"),

@@ -11,9 +11,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * Measures the mean size of the steady job's state during a whole round.
  *
- * <p>A task with a changelog flushes every ten seconds, and RocksDB merges its files after ten
- * flushes. In that cycle the size of this small state triples and falls back. A reading at the end
- * of a round would only tell where in the cycle the job happens to be.
+ * <p>A task with a changelog flushes every ten seconds, and merges its files after some flushes. In
+ * that cycle the size of this small state rises and falls back. A reading at the end of a round
+ * would only tell where in the cycle the job happens to be.
  *
  * <p>One thread calls {@link #watch}, and another one ends it.
  */

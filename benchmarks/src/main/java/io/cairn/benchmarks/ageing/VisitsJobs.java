@@ -9,7 +9,6 @@ import io.cairn.admin.answer.GraphInfo;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.LibraryRef;
 import io.cairn.benchmarks.report.Contender;
-import io.cairn.cli.demo.JobJar;
 import io.cairn.formats.Csv;
 import io.cairn.jdbc.Database;
 import io.cairn.localcluster.JobHandle;
@@ -64,9 +63,7 @@ final class VisitsJobs {
     this.steadyMillis = steadyMillis;
     this.jars = cluster.directory("visits");
     for (Class<?> member : List.of(Database.class, Csv.class, Driver.class)) {
-      Path jar = JobJar.withLibraries(jars.resolve(member.getSimpleName() + ".jar"), member);
-      String name = String.valueOf(jar.getFileName());
-      libraries.add(new LibraryRef(cluster.admin().uploadLibrary(jar).sha256(), name));
+      libraries.add(cluster.uploadLibraryOf(member));
     }
     this.firstJar = upload(0);
     this.graph = Objects.requireNonNull(cluster.admin().plan(code(firstJar, "plan")).graph());
