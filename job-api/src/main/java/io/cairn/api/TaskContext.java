@@ -164,6 +164,12 @@ public interface TaskContext {
     return inputPart(id);
   }
 
+  /** Returns the timestamps of a source's records, if the job has given the source watermarks. */
+  @Internal
+  default Optional<InputTimestamps> inputTimestamps() {
+    return Optional.empty();
+  }
+
   /**
    * Declares a list as operator state, and returns it with the elements from the restored
    * checkpoint. Call it in {@code open}, once for each name. Sources, operators and sinks may all

@@ -16,9 +16,20 @@ record DirectoryWatch(Duration settled, boolean holdsTime) {
    */
   static final Duration SETTLED = Duration.ofSeconds(5);
 
+  /**
+   * A last line without a line break waits this many times as long as {@link #settled}, which is
+   * ten minutes by default. A stalled upload has resumed or failed by then.
+   */
+  private static final int LAST_LINE_FACTOR = 120;
+
   DirectoryWatch {
     if (settled.isNegative()) {
       throw new IllegalArgumentException("watch(" + settled + "): the time must not be negative");
     }
+  }
+
+  /** Returns how long a file must stay unchanged before a last line without a break is read. */
+  Duration lastLineSettled() {
+    return settled.multipliedBy(LAST_LINE_FACTOR);
   }
 }

@@ -42,6 +42,11 @@ final class FileChanges {
           Optional.of(FileSplit.whole(file.path(), file.length())), Fingerprint.UNKNOWN);
     }
 
+    static Verdict rest(ForeignFile file, long from, long content) {
+      FileSplit whole = FileSplit.whole(file.path(), file.length());
+      return new Verdict(Optional.of(whole.tail(from)), content);
+    }
+
     static Verdict nothing(long content) {
       return new Verdict(Optional.empty(), content);
     }
@@ -71,7 +76,7 @@ final class FileChanges {
         return Verdict.whole(file);
       }
       if (file.length() > before.length) {
-        return grown(file, before, now);
+        return grown(file, before, now, touched);
       }
       if (touched) {
         warn(file, "was written again and seems to have the same content, so it is not read again");
@@ -87,18 +92,18 @@ final class FileChanges {
     return Verdict.whole(file);
   }
 
-  private Verdict grown(ForeignFile file, Taken before, BlobInput now) throws IOException {
+  private Verdict grown(ForeignFile file, Taken before, BlobInput now, boolean touched)
+      throws IOException {
     long content = Fingerprint.ofContent(now, file.length());
     String grown = "has grown from %d to %d bytes".formatted(before.length, file.length());
     if (Compression.of(now).isPresent()) {
       warn(file, grown + " after it was read; it is compressed, so the rest is not read");
       return Verdict.nothing(content);
     }
-    warn(
-        file,
-        grown + " after it was read; the rest is read, but the line at the old end may be cut");
-    FileSplit whole = FileSplit.whole(file.path(), file.length());
-    return new Verdict(Optional.of(whole.tail(before.length)), content);
+    if (touched) { // Otherwise only the last line was left, because it has no line break.
+      warn(file, grown + " after it was read; the rest is read");
+    }
+    return Verdict.rest(file, before.length, content);
   }
 
   /**
@@ -128,11 +133,14 @@ final class FileChanges {
    */
   Verdict renamed(ForeignFile file, String formerPath, Optional<Taken> before) throws IOException {
     long content = before.map(known -> known.content).orElse(Fingerprint.UNKNOWN);
-    if (content != Fingerprint.UNKNOWN) {
+    long read = before.map(known -> known.length).orElse(0L);
+    if (content != Fingerprint.UNKNOWN && read <= file.length()) {
       try (BlobInput now = files.open(file.path())) {
-        if (Fingerprint.ofContent(now, file.length()) == content) {
+        if (Fingerprint.ofContent(now, read) == content) {
           warn(file, "was read under the name " + formerPath + ", and is not read again");
-          return Verdict.nothing(content);
+          return read == file.length()
+              ? Verdict.nothing(content)
+              : Verdict.rest(file, read, Fingerprint.ofContent(now, file.length()));
         }
       }
     }

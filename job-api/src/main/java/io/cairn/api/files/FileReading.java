@@ -127,6 +127,9 @@ public final class FileReading<T> implements Supplier<Source<T>>, TypedInput<T> 
    * x.tmp}, are ignored until they are renamed. A file that has a known name but other content
    * counts as a new file.
    *
+   * <p>A last line without a line break is read only after ten minutes without a change, because
+   * its writer may have stalled.
+   *
    * <p>You may delete or move a file once it has been read and a later checkpoint has completed.
    * Until then, a restart needs the file.
    *
@@ -140,8 +143,9 @@ public final class FileReading<T> implements Supplier<Source<T>>, TypedInput<T> 
   /**
    * Watches the directory as {@link #watch()} does, with another waiting time.
    *
-   * @param settled how long a file must stay unchanged to count as complete. Use zero if files are
-   *     written elsewhere and then moved into the directory.
+   * @param settled how long a file must stay unchanged to count as complete. A last line without a
+   *     line break waits 120 times as long. Use zero if files are written elsewhere and then moved
+   *     into the directory.
    */
   public FileReading<T> watch(Duration settled) {
     return with(new DirectoryWatch(settled, true));

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * unread, so the source resumes exactly where the checkpoint was taken, even with another
  * parallelism.
  *
+ * <p>If the stream has watermarks, each file must be in order by itself. The watermark waits for
+ * the files that have not been read, so they may cover the same time.
+ *
  * <p>The files that exist when the job starts must not change. Later files are not read, unless the
  * source {@linkplain FileReading#watch() watches} the directory or {@linkplain FileReading#tail
  * tails} growing files. Empty lines are skipped. If the file store becomes unavailable, the source
@@ -69,6 +72,9 @@ public final class FileSource<T> implements SplitSource<T>, Preflight, AutoClose
 
   /** The state of the watched directory, or null if the source does not watch one. */
   private @Nullable Watched watched;
+
+  /** What holds the watermark back, or null if the input is one file or has no event time. */
+  private @Nullable UnreadFiles<T> unread;
 
   private record Watched(NewFiles files, DirectoryLister lister) {}
 
@@ -142,15 +148,18 @@ public final class FileSource<T> implements SplitSource<T>, Preflight, AutoClose
     InputFiles found = InputFiles.find(settings.file(), context);
     SplitReader<T> reader = new SplitReader<>(found, settings.format(), null);
     input = reader;
+    if (found.areSeveral()) {
+      holdWatermark(context, new SplitReader<>(found, settings.format(), null));
+    }
     int instance = context.instance();
     int parallelism = context.parallelism();
     Optional<List<byte[]>> restored = context.restoredSplits();
     if (restored.isPresent()) {
-      restored.get().forEach(bytes -> splits.add(FileSplit.decode(bytes)));
+      restored.get().forEach(bytes -> queue(FileSplit.decode(bytes)));
     } else if (found.areSeveral()) {
       found
           .of(instance, parallelism)
-          .forEach(one -> splits.add(FileSplit.whole(one.name(), one.length())));
+          .forEach(one -> queue(FileSplit.whole(one.name(), one.length())));
     }
     long all = found.files().stream().mapToLong(BlobInfo::length).sum();
     if (!found.areSeveral()) {
@@ -166,7 +175,7 @@ public final class FileSource<T> implements SplitSource<T>, Preflight, AutoClose
       all = only.bytes().length() - begin;
     }
     share = all / parallelism * settings.repeat();
-    current = splits.take();
+    advance();
     if (current != null && !found.areSeveral()) {
       reader.fileOf(current).check(current, false);
     }
@@ -176,12 +185,13 @@ public final class FileSource<T> implements SplitSource<T>, Preflight, AutoClose
     InputFiles all = InputFiles.watched(settings.file(), context);
     NewFiles later;
     try {
-      later = new NewFiles(context, all, how);
+      later = new NewFiles(context, all, how, settings.format());
     } catch (RuntimeException e) {
       all.close();
       throw e;
     }
     input = new SplitReader<>(all, settings.format(), later);
+    holdWatermark(context, new SplitReader<>(all, settings.format(), later));
     DirectoryLister lister = new DirectoryLister(settings.file().toString(), all::now, environment);
     watched = new Watched(later, lister);
     context.restoredSplits().orElse(List.of()).forEach(bytes -> add(FileSplit.decode(bytes)));
@@ -191,21 +201,53 @@ public final class FileSource<T> implements SplitSource<T>, Preflight, AutoClose
   private void take(NewFiles later, Optional<DirectoryLister.Listing> listing) throws IOException {
     if (listing.isPresent()) {
       later.added(listing.get(), splits.files(current)).forEach(this::add);
+      if (unread != null) {
+        unread.expect(later.incomplete());
+      }
     }
   }
 
   private void add(FileSplit later) {
-    splits.add(later);
+    queue(later);
     share += later.left();
+  }
+
+  private void holdWatermark(TaskContext context, SplitReader<T> ahead) {
+    unread = context.inputTimestamps().map(times -> new UnreadFiles<>(times, ahead)).orElse(null);
+  }
+
+  private void queue(FileSplit split) {
+    splits.add(split);
+    if (unread != null) {
+      unread.add(split);
+    }
+  }
+
+  /** Makes the next split the current one, if there is one. */
+  private void advance() {
+    current = splits.take();
+    if (unread != null) {
+      unread.begin(current);
+    }
   }
 
   @Override
   public Poll poll(Output<T> out) throws Exception {
+    Poll next = listAndRead(out);
+    if (unread != null) {
+      unread.limitWatermark();
+    }
+    return next;
+  }
+
+  private Poll listAndRead(Output<T> out) throws Exception {
     Watched directory = watched;
     if (directory != null) {
       long now = environment.now();
       take(directory.files(), directory.lister().next(now));
-      current = current == null ? splits.take() : current;
+      if (current == null) {
+        advance();
+      }
       if (current == null) {
         directory.files().pause(directory.lister().proofAgeNanos(now));
         return Poll.idle(LOOK_AGAIN);
@@ -220,7 +262,7 @@ public final class FileSource<T> implements SplitSource<T>, Preflight, AutoClose
 
   private Poll readOrWait(Output<T> out) throws Exception {
     try {
-      Poll next = read(out);
+      Poll next = unread != null && unread.lookAhead() ? Poll.more() : read(out);
       outage.end();
       return next;
     } catch (StoreAwayException e) {
@@ -233,7 +275,10 @@ public final class FileSource<T> implements SplitSource<T>, Preflight, AutoClose
       FileSplit split = Objects.requireNonNull(current);
       broken().addFile(input().displayName(split), split.at(), e, out);
       splits.removeFile(split.file());
-      current = splits.take();
+      if (unread != null) {
+        unread.removeFile(split.file());
+      }
+      advance();
       return Poll.more();
     }
   }
@@ -360,8 +405,8 @@ public final class FileSource<T> implements SplitSource<T>, Preflight, AutoClose
   private void passed(FileSplit split) throws IOException {
     input().closeReader();
     splits.add(split.nextPass());
-    FileSplit next = splits.take();
-    current = next;
+    advance();
+    FileSplit next = current;
     if (next == null
         || !next.file().equals(split.file())
         || next.fileLength() != split.fileLength()) {
@@ -379,8 +424,11 @@ public final class FileSource<T> implements SplitSource<T>, Preflight, AutoClose
 
   @Override
   public void close() throws IOException {
-    if (input != null) {
-      input.close();
+    SplitReader<T> reader = input;
+    try (reader) {
+      if (unread != null) {
+        unread.close();
+      }
     }
   }
 }

@@ -8,7 +8,9 @@ import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.ForeignFile;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,6 +33,7 @@ final class NewFiles {
   private final TaskContext context;
   private final InputFiles files;
   private final DirectoryWatch watch;
+  private final ReadFormat<?> format;
   private final TakenFiles taken;
   private final FileChanges changes;
   private final FormerNames formerNames;
@@ -58,13 +61,23 @@ final class NewFiles {
 
   private boolean warnedOfDirectory;
 
-  private record Growing(ForeignFile file, long sinceNanos) {}
+  /**
+   * A file that has been unchanged since some time.
+   *
+   * @param onlyLastLine whether all that is left is a last line without a line break
+   */
+  private record Growing(ForeignFile file, long sinceNanos, boolean onlyLastLine) {
+    boolean hasRested(Duration time, long now) {
+      return Duration.ofNanos(now - sinceNanos).compareTo(time) >= 0;
+    }
+  }
 
   /** Restores the known files from the task's state. */
-  NewFiles(TaskContext context, InputFiles files, DirectoryWatch watch) {
+  NewFiles(TaskContext context, InputFiles files, DirectoryWatch watch, ReadFormat<?> format) {
     this.context = context;
     this.files = files;
     this.watch = watch;
+    this.format = format;
     this.taken = new TakenFiles(context, files.given().toString());
     this.changes = new FileChanges(context, files);
     this.formerNames = new FormerNames(watch.settled().toNanos());
@@ -93,10 +106,10 @@ final class NewFiles {
         continue;
       }
       Growing seen = growing.get(file.path());
-      seen = seen == null || !seen.file().equals(file) ? new Growing(file, now) : seen;
+      seen = seen == null || !seen.file().equals(file) ? new Growing(file, now, false) : seen;
       still.put(file.path(), seen);
       if (!file.open()
-          && now - seen.sinceNanos() >= watch.settled().toNanos()
+          && seen.hasRested(seen.onlyLastLine() ? watch.lastLineSettled() : watch.settled(), now)
           && !unread.contains(file.path())) {
         complete.add(seen);
       }
@@ -136,15 +149,10 @@ final class NewFiles {
     List<FileSplit> added = new ArrayList<>();
     IOException failure = null;
     for (Growing one : complete) {
-      ForeignFile file = one.file();
-      long id = SeenFile.idOf(file.path());
       try {
-        Verdict verdict = judge(id, file);
-        taken.put(id, file.length(), file.modifiedMicros(), verdict.content());
-        verdict.unread().ifPresent(added::add);
-        growing.remove(file.path());
+        take(one, now).ifPresent(added::add);
       } catch (NoSuchFileException | EOFException e) {
-        log.debug("{} has changed since it was listed", file.path(), e);
+        log.debug("{} has changed since it was listed", one.file().path(), e);
       } catch (IOException e) {
         failure = e;
       }
@@ -155,6 +163,38 @@ final class NewFiles {
       comparing.failed(failure, now);
     }
     return added;
+  }
+
+  /** Takes a file, and returns its unread part. A last line that may be unfinished is left. */
+  private Optional<FileSplit> take(Growing one, long now) throws IOException {
+    ForeignFile file = one.file();
+    long id = SeenFile.idOf(file.path());
+    Verdict verdict = judge(id, file);
+    if (verdict.unread().isPresent() && !one.hasRested(watch.lastLineSettled(), now)) {
+      FileSplit unread = verdict.unread().get();
+      try (BlobInput bytes = files.open(file.path())) {
+        long end = LastLine.endOfWholeRecords(unread, bytes, format);
+        if (end < file.length()) {
+          Optional<FileSplit> whole = Optional.empty();
+          if (end > unread.from()) {
+            taken.put(id, end, file.modifiedMicros(), Fingerprint.ofContent(bytes, end));
+            whole = Optional.of(FileSplit.whole(file.path(), end).tail(unread.from()));
+          }
+          growing.put(file.path(), new Growing(file, one.sinceNanos(), true));
+          return whole;
+        }
+      } catch (AccessDeniedException | IllegalArgumentException e) {
+        log.debug("{} is reported as a bad file when it is read", file.path(), e);
+      }
+    }
+    taken.put(id, file.length(), file.modifiedMicros(), verdict.content());
+    growing.remove(file.path());
+    return verdict.unread();
+  }
+
+  /** Returns the paths of this instance's files whose writers may not have finished. */
+  Set<String> incomplete() {
+    return growing.keySet();
   }
 
   private Verdict judge(long id, ForeignFile file) throws IOException {

@@ -38,6 +38,7 @@ final class OutputFactory {
   private final OperatorOutput.Caller caller;
   private final TapPoints tapPoints;
   private @Nullable TaskOutput<?> withWatermarks;
+  private @Nullable Step<?, ?> watermarkStep;
 
   /** Finds the receivers of an edge. */
   interface Receivers {
@@ -88,6 +89,11 @@ final class OutputFactory {
     return Optional.ofNullable(withWatermarks);
   }
 
+  /** Returns the step that assigns a source's watermarks, or null if there is none. */
+  @Nullable Step<?, ?> watermarkStep() {
+    return watermarkStep;
+  }
+
   /** Returns the output of a step, or that of the operator itself if the step is null. */
   @SuppressWarnings("unchecked")
   private <T> TaskOutput<T> output(String side, @Nullable Step<?, T> step) {
@@ -122,6 +128,7 @@ final class OutputFactory {
     TaskOutput<R> results = output(side, step);
     if (step.kind() == Step.Kind.ASSIGNS_WATERMARKS) {
       withWatermarks = results;
+      watermarkStep = step;
     }
     return new StepEdge<>(step, keepsTimestamps, results, owner);
   }

@@ -67,7 +67,8 @@ final class TaskCodeFactory implements OperatorCode.Cases<TaskCodeFactory.Made> 
     SourceCode<T> code =
         new SourceCode<>(source.code(), context, context.store().operatorState(), output, report);
     try {
-      SourceTime.begin(context, code, factory.stepWithWatermarks().orElse(output));
+      SourceTime.begin(
+          context, code, factory.stepWithWatermarks().orElse(output), factory.watermarkStep());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

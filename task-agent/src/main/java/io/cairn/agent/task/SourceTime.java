@@ -9,8 +9,10 @@ import io.cairn.agent.task.time.WatermarkValues;
 import io.cairn.api.BadRecordException;
 import io.cairn.api.EventTime;
 import io.cairn.api.InputSplit;
+import io.cairn.api.InputTimestamps;
 import io.cairn.api.SideOutput;
 import io.cairn.api.SinceLevel;
+import io.cairn.api.Step;
 import io.cairn.api.TaskMetrics;
 import io.cairn.storage.entries.OperatorStateNames;
 import io.cairn.storage.state.OperatorStateStore;
@@ -20,8 +22,10 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Generates the watermark of a source task. Each split has its own {@link SplitWatermark}, and a
@@ -62,12 +66,21 @@ public final class SourceTime<T> {
   private long wallMillis;
   private String slowest = WHOLE;
 
+  /** The step whose results have the timestamps, or null if the source's own records have them. */
+  private @Nullable Step<?, ?> step;
+
+  /** The highest timestamp since the source last asked for it. */
+  private long newest = Long.MIN_VALUE;
+
   /**
    * Sets up watermarks for a source, if the job has called {@code withWatermarks} on its stream.
    * This must happen before the source is opened.
+   *
+   * @param step the step that emits to the output, or null if the source itself does
    */
   @SuppressWarnings("unchecked") // A source's EventTime is for that source's record type.
-  public static <T> void begin(StoreContext context, SourceCode<?> code, TaskOutput<T> output)
+  public static <T> void begin(
+      StoreContext context, SourceCode<?> code, TaskOutput<T> output, @Nullable Step<?, ?> step)
       throws IOException {
     Optional<EventTime<?>> rule = context.eventTime();
     if (rule.isEmpty()) {
@@ -85,6 +98,7 @@ public final class SourceTime<T> {
             context.store().operatorState(),
             context.metrics().counter("future_records"),
             context.formatLevel());
+    time.step = step;
     context.clocks().useWatermarks(time);
     code.useWatermarks(time);
     output.useWatermarks(time);
@@ -231,6 +245,7 @@ public final class SourceTime<T> {
   Optional<SideOutput<T>> record(long millis) {
     if (!future.isAhead(millis, nowMillis)) {
       current.record(millis);
+      newest = Math.max(newest, millis);
       return Optional.empty();
     }
     sawFutureRecord = true;
@@ -307,6 +322,35 @@ public final class SourceTime<T> {
     }
     state.putList(
         OperatorStateNames.SPLIT_WATERMARKS, OperatorStateStore.Redistribution.UNION, kept);
+  }
+
+  InputTimestamps timestamps() {
+    return new Timestamps();
+  }
+
+  private final class Timestamps implements InputTimestamps {
+    @Override
+    @SuppressWarnings("unchecked") // The rule is for the results of the step.
+    public OptionalLong of(Object record) {
+      try {
+        List<?> timed = step == null ? List.of(record) : StepPreview.resultsOf(step, record);
+        return timed.stream().mapToLong(one -> timestampOf((T) one)).min();
+      } catch (Exception reportedWhenItIsEmitted) {
+        return OptionalLong.empty();
+      }
+    }
+
+    @Override
+    public long takeNewest() {
+      long taken = newest;
+      newest = Long.MIN_VALUE;
+      return taken;
+    }
+
+    @Override
+    public void limit(long millis) {
+      current.limit(millis);
+    }
   }
 
   private final class Split implements InputSplit {

@@ -7,6 +7,7 @@ import io.cairn.api.DeadLetter;
 import io.cairn.api.EventClock;
 import io.cairn.api.EventTime;
 import io.cairn.api.InputSplit;
+import io.cairn.api.InputTimestamps;
 import io.cairn.api.JobArguments;
 import io.cairn.api.KeyBy;
 import io.cairn.api.KeyGroupRange;
@@ -242,6 +243,11 @@ public final class StoreContext implements KeyedContext {
   @Override
   public InputSplit inputSplit(String id) {
     return clocks.inputSplit(id);
+  }
+
+  @Override
+  public Optional<InputTimestamps> inputTimestamps() {
+    return clocks.inputTimestamps();
   }
 
   @Override

@@ -4,10 +4,12 @@ import io.cairn.agent.task.time.KeyTimers;
 import io.cairn.agent.task.time.TaskClock;
 import io.cairn.api.EventClock;
 import io.cairn.api.InputSplit;
+import io.cairn.api.InputTimestamps;
 import io.cairn.storage.state.KeyedStateStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -106,6 +108,10 @@ public final class TaskClocks {
 
   InputSplit inputSplit(String id) {
     return sourceTime == null ? InputSplit.untimed() : sourceTime.split(id);
+  }
+
+  Optional<InputTimestamps> inputTimestamps() {
+    return Optional.ofNullable(sourceTime).map(SourceTime::timestamps);
   }
 
   private void requireWatermarks(String what) {

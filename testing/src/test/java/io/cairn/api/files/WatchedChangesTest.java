@@ -126,6 +126,39 @@ class WatchedChangesTest {
   }
 
   @Test
+  void aWriterMayStallInTheMiddleOfALineAlsoDuringARescale() throws Exception {
+    Path file = write("a", "1\n12");
+    assertEquals(List.of("1"), run.start(1).run(7).read);
+    run.checkpoint();
+    assertEquals(List.of("1"), run.start(3).run(500).read);
+
+    touch(Files.writeString(file, "5000\n3\n", APPEND));
+    assertEquals(List.of("1", "125000", "3"), run.run(7).read);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 100_000})
+  void aLastLineWithoutABreakIsReadAfterTenQuietMinutes(int length) throws Exception {
+    String last = "x".repeat(length);
+    write("a", "1\r\n" + last);
+    write("b", "only");
+    assertEquals(List.of("1"), run.start(1).run(590).read);
+    assertEquals(SplitState.HOLDS, run.splitStates().get("files"));
+
+    assertEquals(List.of("1", last, "only"), run.run(20).read);
+    assertEquals(0, run.warned("has grown"));
+    assertEquals(3, run.run(ELEVEN_MINUTES).read.size());
+  }
+
+  @Test
+  void aFileThatIsRenamedWhileItsLastLineWaitsIsReadOnce() throws Exception {
+    Path file = write("a", "1\n2");
+    run.start(1).run(7);
+    Files.move(file, inbox.resolve("b"));
+    assertEquals(List.of("1", "2"), run.run(ELEVEN_MINUTES).read);
+  }
+
+  @Test
   void aFileThatIsFilledAtItsFullLengthIsNotCompleteMeanwhile() throws Exception {
     write("a", "\0\0\0\0");
     run.start(1).run(4);

@@ -104,7 +104,7 @@ class WatchedDirectoryTest {
         open(1 + random.nextInt(4));
       }
     }
-    poll(10);
+    poll(610); // The last lines have no line break.
     assertTrue(written.size() > 1_000, "written " + written.size());
     assertEquals(
         written.stream().sorted().toList(), read.stream().sorted().toList(), "seed " + seed);

@@ -12,8 +12,8 @@ import io.cairn.api.Watermarks;
  * in between. The split is known to be idle only <em>as of</em> the time of its last proof. Without
  * a new proof, neither that time nor the watermark advances.
  *
- * <p>Each proof for an idle split advances the watermark, unless the job has chosen to wait for
- * idle splits. An {@link IdleClock} estimates the split's current event time. The new watermark is
+ * <p>If the job has chosen to follow the clock, each proof for an idle split advances the
+ * watermark. An {@link IdleClock} estimates the split's current event time. The new watermark is
  * that estimate minus the idle timeout and the allowed out-of-orderness.
  */
 public final class SplitWatermark implements WatermarkCombiner.Input {
@@ -31,6 +31,7 @@ public final class SplitWatermark implements WatermarkCombiner.Input {
   private IdleClock clock = new IdleClock();
   private long watermark;
   private long newest = NONE;
+  private long limit = Long.MAX_VALUE;
   private long idleAsOf = WatermarkValues.ACTIVE;
 
   /** The newest timestamp that has been given to the {@link IdleClock}. */
@@ -99,6 +100,11 @@ public final class SplitWatermark implements WatermarkCombiner.Input {
     }
   }
 
+  /** See {@link io.cairn.api.InputTimestamps#limit}. */
+  public void limit(long timestamp) {
+    limit = timestamp;
+  }
+
   public boolean hasRecords() {
     return newest != NONE;
   }
@@ -154,8 +160,10 @@ public final class SplitWatermark implements WatermarkCombiner.Input {
   public void polled(long nowMillis, boolean sourceAtEnd) {
     if (hasNewRecords) {
       awaited |= atEnd && newest > clocked;
-      reached(newest - settings.outOfOrdernessMillis());
       atEndSince = NONE;
+    }
+    if (Math.min(newest, limit) != NONE) {
+      reached(Math.min(newest, limit) - settings.outOfOrdernessMillis());
     }
     long age = proofAgeMillis == NONE && sourceAtEnd ? 0 : proofAgeMillis;
     atEnd = age != NONE && !paused;
