@@ -77,8 +77,8 @@ final class SourceTimes {
 
   /**
    * Rejects two configurations that would otherwise misbehave silently. The first is an operator
-   * whose sources disagree on {@link Watermarks#waitWhenIdle}. The second is a side output for
-   * future records that no operator reads, because those records would be lost.
+   * whose sources disagree on {@link Watermarks#followClockWhenIdle}. The second is a side output
+   * for future records that no operator reads, because those records would be lost.
    */
   static void check(JobPlan plan) {
     for (int node = 0; node < plan.nodes().size(); node++) {
@@ -97,7 +97,7 @@ final class SourceTimes {
     if (byChoice.size() > 1) {
       throw new JobDefinitionException(
           ("operator '%s' reads source '%s', which waits when idle, and source '%s', which follows"
-                  + " the clock; call waitWhenIdle for both or for neither")
+                  + " the clock; call followClockWhenIdle for both or for neither")
               .formatted(reader.id(), byChoice.get(true), byChoice.get(false)));
     }
   }

@@ -8,7 +8,8 @@ import java.time.Duration;
  * method returns a copy with one setting changed.
  *
  * <pre>{@code
- * clicks.withWatermarks(Click::at, Watermarks.boundedOutOfOrderness(ofSeconds(2)).waitWhenIdle())
+ * clicks.withWatermarks(
+ *     Click::at, Watermarks.boundedOutOfOrderness(ofSeconds(2)).followClockWhenIdle())
  * }</pre>
  */
 public final class Watermarks {
@@ -72,7 +73,7 @@ public final class Watermarks {
     return new Watermarks(
         millis("an out-of-orderness", allowedDelay, 0),
         DEFAULT_IDLE_TIMEOUT_MILLIS,
-        false,
+        true,
         DEFAULT_MAX_AHEAD_MILLIS,
         true);
   }
@@ -92,14 +93,23 @@ public final class Watermarks {
   }
 
   /**
-   * Makes the watermark wait for the next record when all input is idle. By default, the watermark
-   * of idle input advances with the wall clock. With this setting, a producer that was down can
-   * catch up without its records being late. The drawback is that the last windows stay open until
-   * new records arrive. All sources that feed the same operator must make the same choice.
+   * Makes the watermark wait for the next record when all input is idle, which is the default. A
+   * producer that was down can then catch up without its records being late. The last windows stay
+   * open until new records arrive.
    */
   public Watermarks waitWhenIdle() {
     return new Watermarks(
         outOfOrdernessMillis, idleTimeoutMillis, true, maxAheadMillis, detectsFutureStreams);
+  }
+
+  /**
+   * Makes the watermark advance with the clock when all input is idle, so that the last windows
+   * close. The records of a producer that was down for longer than the idle timeout are then late.
+   * All sources that feed the same operator must make the same choice.
+   */
+  public Watermarks followClockWhenIdle() {
+    return new Watermarks(
+        outOfOrdernessMillis, idleTimeoutMillis, false, maxAheadMillis, detectsFutureStreams);
   }
 
   /**

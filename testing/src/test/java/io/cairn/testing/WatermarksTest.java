@@ -38,6 +38,7 @@ class WatermarksTest {
   private static final long DAY = Duration.ofDays(1).toMillis();
   private static final long YEAR_2099 = 4_070_908_800_000L;
   private static final Watermarks IN_ORDER = Watermarks.boundedOutOfOrderness(Duration.ZERO);
+  private static final Watermarks FOLLOWING = IN_ORDER.followClockWhenIdle();
   private static final SideOutput<Click> FUTURE = new SideOutput<>("future", records(Click.class));
 
   private final LiveClicks clicks = new LiveClicks();
@@ -79,7 +80,7 @@ class WatermarksTest {
 
   private Job counting(Windows windows, int parallelism) {
     return (builder, arguments) ->
-        count(clicks.read(builder, "clicks", IN_ORDER), windows, parallelism);
+        count(clicks.read(builder, "clicks", FOLLOWING), windows, parallelism);
   }
 
   /** Writes a click every 4 seconds. */
@@ -117,8 +118,8 @@ class WatermarksTest {
     start(
         (builder, arguments) ->
             clicks
-                .read(builder, "orders", IN_ORDER)
-                .asOf(others.read(builder, "prices", IN_ORDER))
+                .read(builder, "orders", FOLLOWING)
+                .asOf(others.read(builder, "prices", FOLLOWING))
                 .map("priced", 1, (order, price) -> "" + (order.at() - START), string())
                 .sink("out", 1, () -> new ListSink<>(emitted)),
         Map.of());
@@ -131,8 +132,8 @@ class WatermarksTest {
     others.write("old", START - DAY);
     start(
         (builder, arguments) -> {
-          Stream<Click> old = others.read(builder, "old", IN_ORDER);
-          Stream<Click> both = clicks.read(builder, "clicks", IN_ORDER).union(old);
+          Stream<Click> old = others.read(builder, "old", FOLLOWING);
+          Stream<Click> both = clicks.read(builder, "clicks", FOLLOWING).union(old);
           count(both.withTimestampsMillis(Click::at), Windows.tumbling(ofSeconds(60)), 2);
         },
         Map.of());
@@ -151,7 +152,7 @@ class WatermarksTest {
         (builder, arguments) -> {
           Stream<Click> minutes =
               others
-                  .read(builder, "rare", IN_ORDER)
+                  .read(builder, "rare", FOLLOWING)
                   .keyBy(Click::page, string())
                   .window(Windows.tumbling(ofSeconds(60)))
                   .aggregate(
@@ -160,7 +161,7 @@ class WatermarksTest {
                       Aggregates.count(),
                       (page, window, n) -> new Click(page, window.last().toEpochMilli()),
                       records(Click.class));
-          Stream<Click> both = clicks.read(builder, "clicks", IN_ORDER).union(minutes);
+          Stream<Click> both = clicks.read(builder, "clicks", FOLLOWING).union(minutes);
           count(both.withTimestampsMillis(Click::at), Windows.tumbling(ofSeconds(60)), 1);
         },
         Map.of());
@@ -175,6 +176,19 @@ class WatermarksTest {
     job.goOn(define(counting(Windows.tumbling(ofSeconds(60)), 2), Map.of()));
     idleUntil(100);
     assertEquals(List.of("home 0 2"), emitted);
+  }
+
+  @Test
+  void byDefaultAProducerMayPauseAndCatchUp() throws Exception {
+    start(
+        (builder, arguments) ->
+            count(clicks.read(builder, "clicks", IN_ORDER), Windows.tumbling(ofSeconds(60)), 2),
+        Map.of());
+    clickUntil(8);
+    idleUntil(200);
+    clicks.write("home", START + 30_000);
+    clickUntil(208);
+    assertEquals(List.of("home 0 3"), emitted);
   }
 
   @Test
@@ -193,7 +207,7 @@ class WatermarksTest {
     List<Click> future = new ArrayList<>();
     start(
         (builder, arguments) -> {
-          Stream<Click> stream = clicks.read(builder, "clicks", IN_ORDER).futureRecordsTo(FUTURE);
+          Stream<Click> stream = clicks.read(builder, "clicks", FOLLOWING).futureRecordsTo(FUTURE);
           count(stream, Windows.tumbling(ofSeconds(20)), 1);
           stream.side(FUTURE).sink("future", 1, () -> new ListSink<>(future));
         },
@@ -257,7 +271,7 @@ class WatermarksTest {
         };
     start(
         (builder, arguments) -> {
-          Stream<Click> stream = clicks.read(builder, "clicks", IN_ORDER);
+          Stream<Click> stream = clicks.read(builder, "clicks", FOLLOWING);
           var unused = stream.process("service", 1, () -> answersAtTheEnd, longs());
           Stream<Click> answers =
               stream.processAsync(
@@ -286,14 +300,14 @@ class WatermarksTest {
         "reads source 'others', which waits when idle, and source 'clicks', which follows",
         (builder, arguments) ->
             clicks
-                .read(builder, "clicks", IN_ORDER)
-                .union(others.read(builder, "others", IN_ORDER.waitWhenIdle()))
+                .read(builder, "clicks", FOLLOWING)
+                .union(others.read(builder, "others", IN_ORDER))
                 .sink("out", 1, () -> new ListSink<>(new ArrayList<>())),
         Map.of());
     assertRefused(
         "side output 'future', which nothing reads",
         (builder, arguments) ->
-            count(clicks.read(builder, "clicks", IN_ORDER).futureRecordsTo(FUTURE), windows, 1),
+            count(clicks.read(builder, "clicks", FOLLOWING).futureRecordsTo(FUTURE), windows, 1),
         Map.of());
     assertRefused("write 'allow'", counting(windows, 1), Map.of(Watermarks.FUTURE_ARGUMENT, "yes"));
   }

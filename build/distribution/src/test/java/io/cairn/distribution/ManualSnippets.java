@@ -169,7 +169,8 @@ final class ManualSnippets {
   static Stream<Order> watermarks(Stream<Order> orders) {
     Stream<Order> withTime =
         orders.withWatermarks(
-            Order::placed, Watermarks.boundedOutOfOrderness(Duration.ofSeconds(2)).waitWhenIdle());
+            Order::placed,
+            Watermarks.boundedOutOfOrderness(Duration.ofSeconds(2)).followClockWhenIdle());
     return withTime;
   }
 

@@ -61,7 +61,7 @@ public final class OutageWalk {
     Watermarks processingTime =
         Watermarks.boundedOutOfOrderness(Duration.ofMillis(LiveTopic.DELAY_MILLIS))
             .idleTimeout(Duration.ofMillis(1 + random.nextInt(5_000)));
-    this.watermarks = random.nextBoolean() ? processingTime : processingTime.waitWhenIdle();
+    this.watermarks = random.nextBoolean() ? processingTime.followClockWhenIdle() : processingTime;
   }
 
   /** What went wrong with the first such seed; null: nothing. */

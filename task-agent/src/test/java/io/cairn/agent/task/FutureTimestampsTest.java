@@ -1,7 +1,7 @@
 package io.cairn.agent.task;
 
 import static io.cairn.agent.task.PolledSource.DAY;
-import static io.cairn.agent.task.PolledSource.DEFAULTS;
+import static io.cairn.agent.task.PolledSource.FOLLOWING;
 import static io.cairn.agent.task.PolledSource.YEAR_2099;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,7 +24,7 @@ class FutureTimestampsTest {
 
   private static final String OTHER_NOW = "01000001a3185c500000056f74686572";
 
-  private PolledSource source = new PolledSource(DEFAULTS);
+  private PolledSource source = new PolledSource(FOLLOWING);
   private InputSplit first = source.time.split("first");
 
   FutureTimestampsTest() throws IOException {}
@@ -40,7 +40,7 @@ class FutureTimestampsTest {
         OperatorStateNames.SPLIT_WATERMARKS,
         OperatorStateStore.Redistribution.UNION,
         Arrays.stream(splits).map(HexFormat.of()::parseHex).toList());
-    use(new PolledSource(DEFAULTS, state, rewinds, FormatLevel.NEWEST));
+    use(new PolledSource(FOLLOWING, state, rewinds, FormatLevel.NEWEST));
   }
 
   private long emitUntil(long millis, long aheadMillis) {
@@ -73,7 +73,7 @@ class FutureTimestampsTest {
   void aStreamThatLivesInTheFutureIsTrustedAlsoAfterARestart() throws Exception {
     assertEquals(WatermarkValues.UNKNOWN, emitUntil(9_000, YEAR_2099));
     assertEquals(YEAR_2099 + 19_000, emitUntil(20_000, YEAR_2099));
-    use(source.restarted(DEFAULTS));
+    use(source.restarted(FOLLOWING));
     assertEquals(YEAR_2099 + DAY, emitUntil(1_000, YEAR_2099 + DAY));
     assertEquals(0, source.futureRecords);
     assertEquals(YEAR_2099 + DAY, source.poll(1_100, () -> source.emit(first, 2 * YEAR_2099)));
@@ -95,14 +95,14 @@ class FutureTimestampsTest {
 
   @Test
   void aLimitThatTheJobSetsIsFirm() throws Exception {
-    use(new PolledSource(DEFAULTS.maxAheadOfClock(Duration.ofSeconds(30))));
+    use(new PolledSource(FOLLOWING.maxAheadOfClock(Duration.ofSeconds(30))));
     assertEquals(WatermarkValues.UNKNOWN, emitUntil(60_000, 31_000));
     assertEquals(90_000, emitUntil(61_000, 30_000));
   }
 
   @Test
   void aJobCanAllowEveryTimestamp() throws Exception {
-    use(new PolledSource(DEFAULTS.allowFutureTimestamps()));
+    use(new PolledSource(FOLLOWING.allowFutureTimestamps()));
     emitUntil(1_000, 0);
     assertEquals(YEAR_2099 - 1_000, source.poll(1_100, () -> source.emit(first, YEAR_2099)));
     assertEquals(0, source.futureRecords);

@@ -19,6 +19,8 @@ public final class PolledSource {
   /** A record may be a second late. */
   public static final Watermarks DEFAULTS = Watermarks.boundedOutOfOrderness(Duration.ofSeconds(1));
 
+  public static final Watermarks FOLLOWING = DEFAULTS.followClockWhenIdle();
+
   /** The machine's other clock has any zero. */
   private static final long ZERO = -77_000_000;
 

@@ -1,7 +1,7 @@
 package io.cairn.agent.task;
 
 import static io.cairn.agent.task.PolledSource.DAY;
-import static io.cairn.agent.task.PolledSource.DEFAULTS;
+import static io.cairn.agent.task.PolledSource.FOLLOWING;
 import static io.cairn.agent.task.PolledSource.NOW;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** The watermark of a source whose splits are active, idle, or out of reach. */
 class SourceTimeTest {
-  private PolledSource source = new PolledSource(DEFAULTS);
+  private PolledSource source = new PolledSource(FOLLOWING);
   private InputSplit first = source.time.split("first");
 
   SourceTimeTest() throws IOException {}
@@ -39,7 +39,7 @@ class SourceTimeTest {
   }
 
   @Test
-  void whenAllIsIdleTheWatermarkFollowsTheClock() {
+  void whenAllIsIdleTheWatermarkMayFollowTheClock() {
     source.poll(0, () -> emitNow(first));
     assertEquals(9_000, source.poll(10_000, () -> emitNow(first)));
     assertEquals(9_000, source.idleUntil(19_000), "a producer may pause");
@@ -71,8 +71,8 @@ class SourceTimeTest {
   }
 
   @Test
-  void aJobCanWaitInsteadAndSetTheIdleTimeout() throws Exception {
-    use(new PolledSource(DEFAULTS.waitWhenIdle().idleTimeout(Duration.ofMinutes(1))));
+  void byDefaultTheWatermarkWaitsAndAJobCanSetTheIdleTimeout() throws Exception {
+    use(new PolledSource(PolledSource.DEFAULTS.idleTimeout(Duration.ofMinutes(1))));
     source.poll(0, () -> emitNow(first));
     source.idleUntil(59_900);
     assertFalse(source.isIdle());
@@ -135,7 +135,7 @@ class SourceTimeTest {
   @Test
   void afterARestartWithAllInputIdleTheClockGoesOnFromTheCheckpoint() throws Exception {
     source.poll(0, () -> emitNow(first));
-    use(source.restarted(DEFAULTS));
+    use(source.restarted(FOLLOWING));
     assertEquals(-1_000, source.poll(0, () -> {}));
     assertEquals(49_000, source.idleUntil(60_000));
   }
@@ -145,7 +145,7 @@ class SourceTimeTest {
   void aSplitThatHadNoRecordIsWaitedForAfterARestoreToo() throws Exception {
     var unused = source.time.split("second");
     assertEquals(WatermarkValues.UNKNOWN, source.poll(0, false, () -> source.emit(first, 5_000)));
-    use(source.restarted(DEFAULTS));
+    use(source.restarted(FOLLOWING));
     InputSplit second = source.time.split("second");
     assertEquals(WatermarkValues.UNKNOWN, source.poll(0, false, () -> {}));
     assertEquals(1_000, source.poll(1, false, () -> source.emit(second, 2_000)));
@@ -154,7 +154,7 @@ class SourceTimeTest {
   @Test
   void aSplitThatIsNewAfterARestoreBeginsWhereTheLastOneIs() throws Exception {
     source.poll(0, false, () -> source.emit(first, 5_000));
-    use(source.restarted(DEFAULTS));
+    use(source.restarted(FOLLOWING));
     var unused = source.time.split("new");
     assertEquals(4_000, source.poll(0, false, () -> {}));
   }
@@ -181,7 +181,7 @@ class SourceTimeTest {
 
   @Test
   void whileOlderAgentsMayReceiveNoProofIsSent() throws Exception {
-    use(new PolledSource(DEFAULTS, new Lists(), false, 6));
+    use(new PolledSource(FOLLOWING, new Lists(), false, 6));
     source.idleUntil(20_000);
     assertEquals(WatermarkValues.UNTIL_FURTHER_NOTICE, source.time.idleAsOf());
     source.poll(20_100, () -> emitNow(first));
