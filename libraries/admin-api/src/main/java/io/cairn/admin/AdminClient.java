@@ -71,7 +71,8 @@ public final class AdminClient {
    * Returns a plain HTTP client. The coordinators are tried in the given order.
    *
    * @param coordinators their admin addresses, each as {@code host:port}. The address of a reverse
-   *     proxy may end with a path prefix, as in {@code ops.example:443/cairn}.
+   *     proxy may end with a path prefix, as in {@code ops.example:443/cairn}. A token goes to
+   *     another machine only if the addresses begin with {@code http://}.
    * @throws IllegalArgumentException if there is no address, or an address is invalid
    */
   public static AdminClient of(List<String> coordinators) {
@@ -93,11 +94,17 @@ public final class AdminClient {
     if (coordinators.isEmpty()) {
       throw new IllegalArgumentException("no coordinator address is given");
     }
+    List<String> addresses = coordinators.stream().map(AdminClient::withoutScheme).toList();
+    boolean saysPlain = !addresses.equals(coordinators);
+    if (https && saysPlain) {
+      throw new IllegalArgumentException("an http:// address cannot be combined with TLS");
+    }
+    Scheme plain = saysPlain ? Scheme.HTTP : Scheme.UNNAMED;
     Transport transport =
         new Transport(
             new Connections(context, network),
-            https,
-            List.copyOf(coordinators),
+            https ? Scheme.HTTPS : plain,
+            addresses,
             new StaggeredCall.Limits(BOUND, STAGGER, Duration.ZERO, ""),
             Optional.empty(),
             Duration.ZERO);
@@ -105,8 +112,15 @@ public final class AdminClient {
     return new AdminClient(new Calls(transport, false, who, Optional.empty(), Optional.empty()));
   }
 
+  private static String withoutScheme(String address) {
+    return address.startsWith(Scheme.PLAIN_PREFIX)
+        ? address.substring(Scheme.PLAIN_PREFIX.length())
+        : address;
+  }
+
   private static List<String> checked(List<String> coordinators) {
-    for (String address : coordinators) {
+    for (String given : coordinators) {
+      String address = withoutScheme(given);
       String wrong = "'" + address + "' should be host:port, as in c1:7301";
       try {
         URI uri = new URI("http://" + address);
@@ -154,7 +168,12 @@ public final class AdminClient {
     return with(calls.transport().retryingFor(patience));
   }
 
-  /** Returns a copy that sends the given bearer token, or none if the argument is empty. */
+  /**
+   * Returns a copy that sends the given bearer token, or none if the argument is empty.
+   *
+   * @throws IllegalArgumentException if the token would go to another machine without TLS, and the
+   *     addresses do not say {@code http://}
+   */
   public AdminClient as(Optional<String> bearer) {
     return with(calls.transport().as(bearer));
   }
@@ -166,7 +185,8 @@ public final class AdminClient {
    */
   public AdminClient preferring(String first) {
     List<String> order = new ArrayList<>(calls.transport().coordinators());
-    if (order.stream().allMatch(address -> address.contains("/"))) {
+    if (order.stream().allMatch(address -> address.contains("/"))
+        || !calls.transport().mayCall(first)) {
       return this;
     }
     order.remove(first);

@@ -3,6 +3,7 @@ package io.cairn.admin;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.admin.answer.Problem;
 import java.io.FileNotFoundException;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
  */
 record Transport(
     Connections http,
-    boolean tls,
+    Scheme scheme,
     List<String> coordinators,
     StaggeredCall.Limits limits,
     Optional<String> token,
@@ -43,19 +44,27 @@ record Transport(
   }
 
   Transport with(StaggeredCall.Limits other) {
-    return new Transport(http, tls, coordinators, other, token, patience);
+    return new Transport(http, scheme, coordinators, other, token, patience);
   }
 
   Transport as(Optional<String> bearer) {
-    return new Transport(http, tls, coordinators, limits, bearer, patience);
+    if (bearer.isPresent()) {
+      coordinators.forEach(scheme::requireSafeForToken);
+    }
+    return new Transport(http, scheme, coordinators, limits, bearer, patience);
   }
 
   Transport to(List<String> addresses) {
-    return new Transport(http, tls, List.copyOf(addresses), limits, token, patience);
+    return new Transport(http, scheme, List.copyOf(addresses), limits, token, patience);
+  }
+
+  /** Returns false for an address, such as one that the cluster names, that must get no token. */
+  boolean mayCall(String address) {
+    return token.isEmpty() || scheme.isSafeForToken(address);
   }
 
   Transport retryingFor(Duration time) {
-    return new Transport(http, tls, coordinators, limits, token, time);
+    return new Transport(http, scheme, coordinators, limits, token, time);
   }
 
   JsonNode get(String path) throws InterruptedException {
@@ -167,8 +176,11 @@ record Transport(
 
   private CompletableFuture<HttpRequest> at(
       String address, String path, HttpRequest.Builder request) {
+    if (!mayCall(address)) {
+      return CompletableFuture.failedFuture(new IOException(Scheme.refusal(address)));
+    }
     return http.network()
-        .uri(tls, address, path.startsWith("/") ? path : "/api/v1/" + path)
+        .uri(scheme == Scheme.HTTPS, address, path.startsWith("/") ? path : "/api/v1/" + path)
         .thenApply(uri -> request.uri(uri).build());
   }
 

@@ -162,7 +162,7 @@ class AdminClientTest {
 
   @Test
   void aMalformedAddressOrNameIsRefusedBeforeAnythingIsSent() {
-    for (String address : List.of("c1", "http://c1:7301", "c1:7301/", "c1:7301/x?y", "a b:1")) {
+    for (String address : List.of("c1", "ftp://c1:7301", "c1:7301/", "c1:7301/x?y", "a b:1")) {
       assertEquals(
           "'" + address + "' should be host:port, as in c1:7301",
           assertThrows(IllegalArgumentException.class, () -> AdminClient.of(List.of(address)))

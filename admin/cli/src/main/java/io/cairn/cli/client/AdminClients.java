@@ -106,6 +106,9 @@ public final class AdminClients {
       throw new IllegalArgumentException(
           "an http:// address cannot be combined with --authorities or with an https:// address");
     }
+    if (schemes.contains(PLAIN)) {
+      parsed.replaceAll(address -> PLAIN + address);
+    }
     return of(parsed, schemes.contains(SECURE) ? SECURE : PLAIN, tls);
   }
 

@@ -17,6 +17,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -111,7 +112,11 @@ public final class AdminOptions {
 
   /** Works like {@link #client()}, but the client asks only the coordinator at this address. */
   public AdminClient clientOf(String address) {
-    return client(given -> (given.contains("https://") ? "https://" : "") + address);
+    return client(given -> schemeOf(given) + address);
+  }
+
+  private static String schemeOf(String addresses) {
+    return Stream.of("https://", "http://").filter(addresses::contains).findFirst().orElse("");
   }
 
   private AdminClient client(UnaryOperator<String> choice) {
