@@ -313,8 +313,11 @@ class ArchitectureTest {
             .that()
             .resideInAPackage("io.cairn.coordinator..")
             .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("io.cairn.agent..", "io.cairn.api.."),
+            // The runner for Flink needs the same rules for passwords, and sees only the job API.
+            .dependOnClassesThat(
+                JavaClass.Predicates.resideInAnyPackage("io.cairn.agent..", "io.cairn.api..")
+                    .and(
+                        DescribedPredicate.not(JavaClass.Predicates.simpleName("PlainPasswords")))),
         "say it in protocol");
     check(
         noClasses()

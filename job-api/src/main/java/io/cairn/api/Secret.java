@@ -22,7 +22,7 @@ public final class Secret {
    * passed the secret itself by mistake.
    */
   Secret(String name, String reference) {
-    if (!reference.startsWith(FILE) && !reference.startsWith(VARIABLE)) {
+    if (!isReference(reference)) {
       throw new JobDefinitionException(
           "argument '%s' is a secret: say where it is on the agents, as in".formatted(name)
               + " %s=file:/run/secrets/%s or %s=env:%s"
@@ -30,6 +30,10 @@ public final class Secret {
     }
     this.name = name;
     this.reference = reference;
+  }
+
+  static boolean isReference(String value) {
+    return value.startsWith(FILE) || value.startsWith(VARIABLE);
   }
 
   /**

@@ -3,10 +3,10 @@ package io.cairn.flink;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinitionException;
+import io.cairn.api.PlainPasswords;
 import io.cairn.flink.adapter.client.ClientEnvironment;
 import io.cairn.flink.adapter.plan.Plan;
 import io.cairn.flink.adapter.plan.ProgramRunner;
-import io.cairn.flink.adapter.secret.PlainSecrets;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -130,7 +130,7 @@ public final class FlinkProgram {
    */
   public void runOnCairn(Map<String, String> arguments) throws Exception {
     Configuration all = Configuration.fromMap(settings).set(DeploymentOptions.ATTACHED, true);
-    all.setString(PlainSecrets.ALLOW, "true"); // No cluster stores the plan.
+    all.setString(PlainPasswords.ALLOW, "true"); // No cluster stores the plan.
     TemporaryClassLoaderContext context = TemporaryClassLoaderContext.of(loader);
     try (context;
         InProcessCluster cluster = new InProcessCluster()) {

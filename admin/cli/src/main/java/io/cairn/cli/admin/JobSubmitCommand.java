@@ -1,6 +1,7 @@
 package io.cairn.cli.admin;
 
 import io.cairn.admin.Restore;
+import io.cairn.api.PlainPasswords;
 import io.cairn.cli.CliException;
 import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.client.PoolName;
@@ -153,8 +154,16 @@ final class JobSubmitCommand implements Callable<Integer> {
       description = "Return once the job is submitted, without waiting for it to run.")
   private boolean noWait;
 
+  @Option(
+      names = "--allow-plain-secrets",
+      description = "Accept passwords that are written out. The cluster then stores them.")
+  private boolean allowPlainSecrets;
+
   @Override
   public Integer call() throws InterruptedException {
+    if (allowPlainSecrets) {
+      arguments.put(PlainPasswords.ALLOW, "true");
+    }
     Map<String, String> all = new LinkedHashMap<>(arguments);
     if (parallelism != null) {
       all.put("parallelism", String.valueOf(parallelism));

@@ -1,5 +1,6 @@
 package io.cairn.cli.admin;
 
+import io.cairn.api.PlainPasswords;
 import io.cairn.cli.CliException;
 import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.wanted.ApplyOptions;
@@ -90,8 +91,16 @@ final class JobUpgradeCommand implements Callable<Integer> {
       description = "For a Flink job: drop the state that no operator claims.")
   private boolean allowNonRestoredState;
 
+  @Option(
+      names = "--allow-plain-secrets",
+      description = "Accept passwords that are written out. The cluster then stores them.")
+  private boolean allowPlainSecrets;
+
   @Override
   public Integer call() throws InterruptedException {
+    if (allowPlainSecrets) {
+      arguments.put(PlainPasswords.ALLOW, "true");
+    }
     return new JobApplication(admin, spec, options).run(job, this::wanted);
   }
 

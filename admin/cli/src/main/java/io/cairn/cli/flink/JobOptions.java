@@ -1,6 +1,7 @@
 package io.cairn.cli.flink;
 
 import io.cairn.admin.Restore;
+import io.cairn.api.PlainPasswords;
 import io.cairn.cli.CliException;
 import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.client.PoolName;
@@ -161,7 +162,7 @@ final class JobOptions {
       settings.put("execution.state-recovery.claim-mode", claimMode);
     }
     if (allowPlainSecrets) {
-      settings.put("cairn.allow-plain-secrets", "true");
+      settings.put(PlainPasswords.ALLOW, "true");
     }
     return settings;
   }

@@ -56,6 +56,7 @@ public record DescribedJob(JobSpec spec, JobClassPath classPath, Map<String, Pat
   private static JobRequest submission(WantedJob wanted, Path jar, List<Path> libraries)
       throws IOException {
     JobSubmission.requireReferences(jar, wanted.arguments());
+    JobSubmission.refusePlainPasswords(wanted.arguments());
     JobSubmission job =
         new JobSubmission(
                 jar,

@@ -76,6 +76,9 @@ public final class JobPlanning {
                 : libraries.refs(),
             wanted.argumentsAfter(old == null ? Map.of() : old.version().arguments()),
             pool());
+    if (old == null || !version.since(old.version()).isEmpty()) {
+      JobSubmission.refusePlainPasswords(version.arguments());
+    }
     // The files of a job that has ended may have been deleted.
     if (old == null || old.hasEnded() || !version.since(old.version()).isEmpty()) {
       Deployments.upload(client, jar, version.jarSha256(), libraries);

@@ -14,6 +14,7 @@ import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
 import io.cairn.api.JobDefinitionException;
+import io.cairn.api.PlainPasswords;
 import io.cairn.coordinator.state.value.Pools;
 import io.cairn.process.security.SecretArguments;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A request to submit a job. To find the job's graph, {@link #submit} runs the job's definition in
@@ -163,6 +165,7 @@ public record JobSubmission(
     LibraryJars needed = LibraryJars.read(libraries);
     GraphInfo graph = graph();
     requireReferences(jar, arguments);
+    refusePlainPasswords(arguments);
     forCluster.run();
     if (!libraries.isEmpty()) {
       needed.uploadMissing(client);
@@ -258,6 +261,14 @@ public record JobSubmission(
           var unused = JobArguments.of(arguments).secret(name);
         }
       }
+    }
+  }
+
+  /** Checks the arguments that the job does not declare as secrets, before anything is sent. */
+  static void refusePlainPasswords(Map<String, String> arguments) {
+    Optional<String> refusal = PlainPasswords.refusal(arguments);
+    if (refusal.isPresent()) {
+      throw new JobDefinitionException(refusal.get());
     }
   }
 

@@ -4,11 +4,11 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.cairn.api.JobDefinitionException;
+import io.cairn.api.PlainPasswords;
 import io.cairn.flink.InProcessCluster;
 import io.cairn.flink.adapter.client.CairnExecutor;
 import io.cairn.flink.adapter.control.Outcome;
 import io.cairn.flink.adapter.plan.FlinkIds;
-import io.cairn.flink.adapter.secret.PlainSecrets;
 import io.cairn.local.RestartingJob;
 import java.io.IOException;
 import java.net.URI;
@@ -183,7 +183,7 @@ public final class CairnMiniCluster {
     if (given.getSavepointRestoreSettings().restoreSavepoint()) {
       SavepointRestoreSettings.toConfiguration(given.getSavepointRestoreSettings(), settings);
     }
-    settings.setString(PlainSecrets.ALLOW, "true");
+    settings.setString(PlainPasswords.ALLOW, "true");
     InProcessCluster on = cluster();
     try {
       ClassLoader loader = Thread.currentThread().getContextClassLoader();

@@ -48,6 +48,7 @@ public final class JobCommands {
     Set<Setting> named = CheckpointingCommands.settings("policy", wanted.policy()).keySet();
     return secrets.unlessIn(
         spec,
+        command.replica().state(),
         () ->
             libraries
                 .resolve(spec.libraries())

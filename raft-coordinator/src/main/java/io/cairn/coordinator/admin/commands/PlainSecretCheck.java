@@ -1,8 +1,12 @@
 package io.cairn.coordinator.admin.commands;
 
+import io.cairn.api.PlainPasswords;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
+import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobSpec;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.PreviousVersion;
 import io.cairn.process.security.SecretArguments;
 import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobStore;
@@ -18,6 +22,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Refuses a job if one of its arguments is a secret in plain text. Such an argument must instead be
@@ -25,8 +30,9 @@ import java.util.function.Supplier;
  * the Raft log permanently. The command {@code cairn job submit} makes the same check before it
  * sends anything, so this class matters only for other clients.
  *
- * <p>The job's jar says which arguments are secrets. If the jar cannot be read quickly, this class
- * accepts the job. The agents will still refuse to run a job that has a plain-text secret.
+ * <p>{@link PlainPasswords} judges each argument by its name and its value. Besides, the job's jar
+ * says which arguments are secrets. If the jar cannot be read quickly, that part is left out. The
+ * agents will still refuse to run a job that has a plain-text secret.
  */
 public final class PlainSecretCheck {
   /**
@@ -51,7 +57,8 @@ public final class PlainSecretCheck {
    * Runs the command, unless the job has a secret in plain text. In that case the result fails with
    * a {@link ProblemException}.
    */
-  CompletableFuture<Reply> unlessIn(JobSpec spec, Supplier<CompletableFuture<Reply>> command) {
+  CompletableFuture<Reply> unlessIn(
+      JobSpec spec, ClusterState state, Supplier<CompletableFuture<Reply>> command) {
     List<String> suspects = new ArrayList<>();
     spec.arguments()
         .forEach(
@@ -60,31 +67,49 @@ public final class PlainSecretCheck {
                 suspects.add(name);
               }
             });
+    Supplier<CompletableFuture<Reply>> checked =
+        () ->
+            PlainPasswords.refusal(spec.arguments())
+                .filter(refusal -> !isStored(spec, state))
+                .map(PlainSecretCheck::refused)
+                .orElseGet(command);
     if (suspects.isEmpty()) {
-      return command.get();
+      return checked.get();
     }
     long until = System.nanoTime() + READING.toNanos();
     CompletableFuture<List<String>> found;
     try {
       found = CompletableFuture.supplyAsync(() -> secretOnes(spec, suspects, until), threads);
     } catch (RejectedExecutionException busy) {
-      return command.get();
+      return checked.get();
     }
     return found
         .completeOnTimeout(List.of(), READING.toMillis(), TimeUnit.MILLISECONDS)
         .thenCompose(
-            secrets -> {
-              if (secrets.isEmpty()) {
-                return command.get();
-              }
-              return CompletableFuture.failedFuture(
-                  ProblemException.of(
-                      400,
-                      "invalid-job",
-                      "argument '%s' is a secret: say where it is on the agents, as file:PATH or"
-                              .formatted(secrets.get(0))
-                          + " env:NAME"));
-            });
+            secrets ->
+                secrets.isEmpty()
+                    ? checked.get()
+                    : refused(
+                        "argument '%s' is a secret: say where it is on the agents, as file:PATH or"
+                                .formatted(secrets.get(0))
+                            + " env:NAME"));
+  }
+
+  private static CompletableFuture<Reply> refused(String why) {
+    return CompletableFuture.failedFuture(ProblemException.of(400, "invalid-job", why));
+  }
+
+  /** A version that the cluster already stores for this name may always run again. */
+  private static boolean isStored(JobSpec spec, ClusterState state) {
+    JobState job = state.jobNamed(spec.name());
+    return job != null
+        && Stream.concat(
+                Stream.of(job.spec()),
+                job.versions().history().previous().stream().map(PreviousVersion::spec))
+            .anyMatch(
+                stored ->
+                    stored.jarSha256().equals(spec.jarSha256())
+                        && stored.arguments().equals(spec.arguments()));
   }
 
   private List<String> secretOnes(JobSpec spec, List<String> suspects, long untilNanos) {

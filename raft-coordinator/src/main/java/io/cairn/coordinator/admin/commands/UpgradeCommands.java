@@ -89,6 +89,7 @@ public final class UpgradeCommands {
     JobSpec spec = request.spec();
     return secrets.unlessIn(
         spec,
+        command.replica().state(),
         () ->
             libraries
                 .resolve(spec.libraries())

@@ -2,11 +2,15 @@ package io.cairn.coordinator.admin.commands;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.admin.answer.Problem;
+import io.cairn.api.PlainPasswords;
 import io.cairn.coordinator.http.Failures;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.state.Samples;
+import io.cairn.coordinator.state.Scenario;
+import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.InMemoryBlobStore;
@@ -25,12 +29,15 @@ import java.util.zip.ZipOutputStream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PlainSecretCheckTest {
   private static final Reply DONE = Reply.ok("done");
   private static final JobSpec JOB = Samples.pipeline("orders", 1);
 
   private final InMemoryBlobStore blobs = new InMemoryBlobStore();
+  private ClusterState state = ClusterState.empty();
   @TempDir Path directory;
 
   private void storeJar() throws Exception {
@@ -52,16 +59,18 @@ class PlainSecretCheckTest {
   }
 
   private CompletableFuture<Reply> submit(Executor threads, Map<String, String> arguments) {
-    JobSpec spec =
-        new JobSpec(
-            JOB.name(),
-            JOB.graph(),
-            JOB.jarSha256(),
-            JOB.entryClass(),
-            new TreeMap<>(arguments),
-            JOB.policy());
     return new PlainSecretCheck(blobs, threads)
-        .unlessIn(spec, () -> CompletableFuture.completedFuture(DONE));
+        .unlessIn(spec(arguments), state, () -> CompletableFuture.completedFuture(DONE));
+  }
+
+  private static JobSpec spec(Map<String, String> arguments) {
+    return new JobSpec(
+        JOB.name(),
+        JOB.graph(),
+        JOB.jarSha256(),
+        JOB.entryClass(),
+        new TreeMap<>(arguments),
+        JOB.policy());
   }
 
   @Test
@@ -77,6 +86,29 @@ class PlainSecretCheckTest {
         problem.detail());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "database, jdbc:postgresql://db/shop?user=ada&password=horse",
+    "queue, amqp://ada:horse@queue/orders",
+    "api-key, horse",
+    "flink.setting.s3.secret-key, horse"
+  })
+  void whatLooksLikeAPasswordNeedsConsentUnlessThatVersionIsStored(String name, String value) {
+    Map<String, String> given = Map.of(name, value);
+    String refusal =
+        Failures.problemOf(
+                assertThrows(CompletionException.class, () -> submit(Runnable::run, given).join()))
+            .detail();
+    assertTrue(refusal.contains(name) && !refusal.contains("horse"), refusal);
+    assertEquals(
+        DONE, submit(Runnable::run, Map.of(name, value, PlainPasswords.ALLOW, "true")).join());
+
+    state = Scenario.running(spec(given)).state();
+    assertEquals(DONE, submit(Runnable::run, given).join());
+    assertThrows(
+        CompletionException.class, () -> submit(Runnable::run, Map.of(name, value + "2")).join());
+  }
+
   @Test
   void aReferenceAndOtherArgumentsAreNot() throws Exception {
     storeJar();
@@ -86,7 +118,7 @@ class PlainSecretCheckTest {
 
   @Test
   void aStoreThatDoesNotAnswerDelaysNobodyForLong() throws Exception {
-    Map<String, String> given = Map.of("password", "correct-horse");
+    Map<String, String> given = Map.of("password", "correct-horse", PlainPasswords.ALLOW, "true");
     assertEquals(DONE, submit(Runnable::run, given).join(), "there is no such jar");
     storeJar();
     assertEquals(DONE, submit(task -> {}, given).get(60, TimeUnit.SECONDS));

@@ -1,6 +1,7 @@
 package io.cairn.flink.adapter.secret;
 
 import io.cairn.api.JobDefinitionException;
+import io.cairn.api.PlainPasswords;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
@@ -10,8 +11,6 @@ import java.lang.reflect.Modifier;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.util.InstantiationUtil;
 import org.jspecify.annotations.Nullable;
@@ -20,37 +19,16 @@ import org.jspecify.annotations.Nullable;
  * Finds plain-text passwords, so that a job can be refused before the cluster stores its plan (the
  * serialized job graph).
  *
- * <p>Nothing marks a password in Flink, so this class goes by names. It finds the value of an
- * option, a map key or a field whose name says that it is a secret. It also finds a password inside
- * a URL or a JAAS configuration. It misses a password under any other name. No message quotes a
- * value.
+ * <p>Nothing marks a password in Flink, so {@link PlainPasswords} judges each option, map entry and
+ * field by its name and its value. No message quotes a value.
  */
 public final class PlainSecrets {
-  /** The setting of Flink with which a user accepts passwords in the plan. */
-  public static final String ALLOW = "cairn.allow-plain-secrets";
-
-  /** Matches a name that has been put in lower case and stripped of its punctuation. */
-  private static final Pattern SECRET_NAME =
-      Pattern.compile(
-          ".*(password|passwd|pwd|passphrase|secret|(secret|secretaccess|api|private|keystore)key"
-              + "|(access|auth|api|bearer|session)token|userinfo)|fsazureaccountkey.*");
-
-  private static final Pattern URL = Pattern.compile("(?i)jdbc:|[a-z][a-z0-9+.-]{0,30}://");
-  private static final Pattern LOGIN_IN_URL = Pattern.compile("://[^/@:\\s]*:([^/@\\s]+)@");
-  private static final Pattern SETTING_IN_TEXT =
-      Pattern.compile("(?i)(?:password|pwd|secret)\\s*=\\s*[\"']?([^\"';&\\s]+)");
-
-  /** Matches Cairn's reference to a secret, and also a variable of Kafka or Hadoop. */
-  private static final Pattern VARIABLE = Pattern.compile("\\$\\{[^}]+}");
-
-  /** Stands for a variable while a text is searched. */
-  private static final String PLACEHOLDER = "\0";
 
   private PlainSecrets() {}
 
   /** Returns whether the user accepts passwords in the plan. */
   public static boolean areAllowed(Configuration settings) {
-    return Boolean.parseBoolean(settings.getString(ALLOW, "false"));
+    return Boolean.parseBoolean(settings.getString(PlainPasswords.ALLOW, "false"));
   }
 
   /**
@@ -60,7 +38,7 @@ public final class PlainSecrets {
    * @throws JobDefinitionException if the value is a password or contains one
    */
   public static void checkOption(String holder, String name, String value) {
-    if (isPlain(name, value)) {
+    if (PlainPasswords.isIn(name, value)) {
       throw refusal(holder, name, value);
     }
   }
@@ -94,33 +72,9 @@ public final class PlainSecrets {
     }
   }
 
-  static boolean isPlain(String name, String value) {
-    String text = VARIABLE.matcher(value).replaceAll(PLACEHOLDER);
-    if (isSecretName(name)) {
-      return !text.contains(PLACEHOLDER) && !text.matches("(?i)\\s*|true|false");
-    }
-    boolean url = URL.matcher(text).lookingAt();
-    return (url && hasPlainGroup(LOGIN_IN_URL, text))
-        || ((url || text.stripLeading().split("\\s", 2)[0].endsWith("LoginModule"))
-            && hasPlainGroup(SETTING_IN_TEXT, text));
-  }
-
-  private static boolean isSecretName(String name) {
-    return SECRET_NAME.matcher(name.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "")).matches();
-  }
-
-  private static boolean hasPlainGroup(Pattern pattern, String text) {
-    for (Matcher found = pattern.matcher(text); found.find(); ) {
-      if (!found.group(1).contains(PLACEHOLDER)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   private static JobDefinitionException refusal(String holder, String name, String value) {
     String variable =
-        isSecretName(name)
+        PlainPasswords.isSecretName(name)
             ? name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]+", "_")
             : "PASSWORD";
     // A user who knows Cairn's own jobs may have written a reference without the brackets.

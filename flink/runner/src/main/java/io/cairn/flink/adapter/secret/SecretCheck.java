@@ -1,6 +1,7 @@
 package io.cairn.flink.adapter.secret;
 
 import io.cairn.api.JobDefinitionException;
+import io.cairn.api.PlainPasswords;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Map;
@@ -51,7 +52,7 @@ public final class SecretCheck {
         .toMap()
         .forEach(
             (key, value) -> {
-              if (PlainSecrets.isPlain(key, value)) {
+              if (PlainPasswords.isIn(key, value)) {
                 blanked.put(key, value);
                 settings.setString(key, "");
               }
