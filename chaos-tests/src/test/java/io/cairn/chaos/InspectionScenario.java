@@ -42,7 +42,7 @@ abstract class InspectionScenario extends SharedClusterScenario {
     }
     long numbers = repair();
     Await.until(FlightDelaysRun.BOUND, () -> output().size() > numbers + 10, () -> "output");
-    cairn(0, "job", "stop", "shops", "--yes");
+    cairn(0, "job", "stop", "shops", "--drain", "--yes");
     job().awaitFinished();
 
     List<String> lines = output();

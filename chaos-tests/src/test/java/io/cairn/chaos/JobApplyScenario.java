@@ -44,7 +44,7 @@ abstract class JobApplyScenario extends SharedClusterScenario {
       job().client().stopWithSavepoint("");
       assertSays(apply(0, "Second", "", ""), "submit, continuing job-" + stopped);
       job().awaitRunning();
-      cairnLine(0, "job stop counts --yes");
+      cairnLine(0, "job stop counts --drain --yes");
       job().awaitFinished();
       assertSays(apply(0, "Second", "", ""), "nothing to do; it is FINISHED");
 

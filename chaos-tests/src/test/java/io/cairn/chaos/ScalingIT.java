@@ -52,7 +52,7 @@ class ScalingIT {
       assertEquals(down.stream().sorted(Comparator.reverseOrder()).toList(), down);
       assertTrue(down.size() - 1 <= 3, down::toString);
 
-      run.cairn("job", "stop", "numbers", "--yes");
+      run.cairn("job", "stop", "numbers", "--drain", "--yes");
       run.job().within(BOUND).awaitFinished();
       assertEquals(0, run.job().info().restarts());
       System.out.println(

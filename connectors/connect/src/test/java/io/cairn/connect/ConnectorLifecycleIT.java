@@ -249,7 +249,7 @@ class ConnectorLifecycleIT {
         },
         List::isEmpty,
         "no number is missing");
-    cairn(0, "job", "stop", name, "--yes");
+    cairn(0, "job", "stop", name, "--drain", "--yes");
     job.awaitFinished();
     List<Row> rows = valid();
     Set<Long> seen = new HashSet<>();

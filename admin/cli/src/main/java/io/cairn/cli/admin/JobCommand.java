@@ -12,6 +12,8 @@ import io.cairn.coordinator.state.value.Pools;
 import io.cairn.process.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -71,11 +73,11 @@ public final class JobCommand implements Runnable {
   @Command(
       name = "stop",
       description = {
-        "Stop a job. By default the job is drained first.",
+        "Stop a job with a savepoint.",
         "",
-        "Draining ends the input, takes a final checkpoint and commits all output. With"
-            + " --savepoint, the sources stop where they are and all output is committed. Another"
-            + " job can then continue from there with 'job submit --from-savepoint JOB/NAME'."
+        "The sources stop where they are, and all output is committed. The next job of this name"
+            + " continues from there. With --drain, the input ends instead: all windows close, and"
+            + " no job can continue."
       },
       footer = {
         "",
@@ -95,57 +97,62 @@ public final class JobCommand implements Runnable {
               hideParamSyntax = true,
               description = "The job's name or id.")
           @Nullable String typedJob,
-      @Option(names = "--cancel", description = "Stop at once, without a final checkpoint.")
-          boolean cancel,
+      @Mixin WithoutSavepoint without,
       @Option(
               names = "--savepoint",
               paramLabel = "NAME",
               arity = "0..1",
               fallbackValue = "",
-              description = "Stop with a savepoint (default name: savepoint-ID).")
+              description = "The name of the savepoint (default: savepoint-ID).")
           @Nullable String typedSavepoint,
-      @Option(
-              names = "--take-back",
-              description =
-                  "Withdraw a stop with --savepoint, if that savepoint is not yet complete.")
-          boolean takeBack,
       @Mixin Confirmation confirmation)
       throws InterruptedException {
     CommandLine stop = spec.subcommands().getOrDefault("stop", spec.commandLine());
     StopArguments words = StopArguments.of(stop, typedJob, typedSavepoint);
     String job = AdminOptions.job(words.job());
     String savepoint = words.savepoint();
-    if (cancel && savepoint != null) {
-      throw new CliException(ExitCode.USAGE, "give either --cancel or --savepoint, not both");
+    if (Stream.of(without.cancel, without.drain, without.takeBack, savepoint != null)
+            .filter(given -> given)
+            .count()
+        > 1) {
+      throw new CliException(
+          ExitCode.USAGE, "give only one of --savepoint, --drain, --cancel and --take-back");
     }
-    if (takeBack) {
-      return takeBack(admin, job, cancel || savepoint != null);
+    if (without.takeBack) {
+      admin.show(
+          spec,
+          admin.askJob(job, JobClient::takeBackStop),
+          answer -> List.of(job + " keeps running"));
+      return ExitCode.OK;
     }
-    String message = cancel ? "cancel" : savepoint == null ? "drain" : "stop with a savepoint";
-    confirmation.require(spec, "Tell " + job + " to " + message + "?");
+    String message = without.cancel ? "cancel" : without.drain ? "drain" : "stop with a savepoint";
+    String cost = without.drain ? "No job can continue a drained one." : "";
+    confirmation.require(spec, (cost + " Tell " + job + " to " + message + "?").strip());
+    String name = Objects.requireNonNullElse(savepoint, "");
     admin.show(
         spec,
         admin.askJob(
             job,
             client ->
-                cancel
+                without.cancel
                     ? client.cancel()
-                    : savepoint == null ? client.drain() : client.stopWithSavepoint(savepoint)),
+                    : without.drain ? client.drain() : client.stopWithSavepoint(name)),
         answer -> List.of("told " + job + " to " + message));
     return ExitCode.OK;
   }
 
-  private int takeBack(AdminOptions admin, String job, boolean stops) throws InterruptedException {
-    if (stops) {
-      throw new CliException(
-          ExitCode.USAGE, "--take-back cannot be combined with --cancel or --savepoint");
-    }
+  /** The options of {@code job stop} that take no savepoint. */
+  static final class WithoutSavepoint {
+    @Option(names = "--drain", description = "End the input, and commit all output.")
+    private boolean drain;
 
-    admin.show(
-        spec,
-        admin.askJob(job, JobClient::takeBackStop),
-        answer -> List.of(job + " keeps running"));
-    return ExitCode.OK;
+    @Option(names = "--cancel", description = "Stop at once, without a final checkpoint.")
+    private boolean cancel;
+
+    @Option(
+        names = "--take-back",
+        description = "Withdraw a stop, if its savepoint is not yet complete.")
+    private boolean takeBack;
   }
 
   static List<String> table(List<JobInfo> jobs, Look look) {

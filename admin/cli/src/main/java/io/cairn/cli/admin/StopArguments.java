@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.ArgSpec;
  * command needs a job, so {@code flights} must be the job's name.
  *
  * @param savepoint the savepoint's name. An empty string selects the default name, and null means
- *     that the job stops without a savepoint.
+ *     that the option is not given.
  */
 record StopArguments(String job, @Nullable String savepoint) {
   private static final String SAVEPOINT = "--savepoint";

@@ -102,8 +102,17 @@ final class AdminCommandsTest {
   }
 
   @Test
-  void stopDrainsUnlessToldToCancel() {
+  void aPlainStopTakesASavepoint() {
     assertEquals(ExitCode.OK, run(api.address(), "job", "stop", "flight-delays", "--yes"));
+    assertTrue(api.asked().get(0).contains("\"mode\":\"savepoint\"}"), api.asked().toString());
+    assertEquals(
+        ExitCode.USAGE,
+        run(api.address(), "job", "stop", "flight-delays", "--drain", "--savepoint", "-y"));
+  }
+
+  @Test
+  void aStopDrainsOrCancelsOnRequest() {
+    assertEquals(ExitCode.OK, run(api.address(), "job", "stop", "flight-delays", "--drain", "-y"));
     assertTrue(api.asked().get(0).contains("\"mode\":\"drain\""), api.asked().toString());
     assertEquals(
         ExitCode.OK, run(api.address(), "job", "stop", "flight-delays", "--cancel", "--yes"));

@@ -83,7 +83,7 @@ final class PostgresCdcIT {
       assertThat(writer.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
       sql.execute("INSERT INTO accounts VALUES (0, 0)");
       FlinkCluster.await(() -> "the last row is copied", () -> files().copy().containsKey("0/0"));
-      cluster.cairn("job", "stop", "copy", "--yes");
+      cluster.cairn("job", "stop", "copy", "--drain", "--yes");
       FlinkCluster.await(() -> "the job has ended", () -> job.info().hasEnded());
       assertThat(files().copy()).isEqualTo(table(sql));
     } finally {

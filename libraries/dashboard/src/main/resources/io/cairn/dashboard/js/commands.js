@@ -70,13 +70,16 @@ export const restart = (one) => {
 
 export const stop = (one) => ask({
   title: `Stop ${one.name}`,
-  text: 'drain: the sources end, a final checkpoint is taken and all output is committed. cancel: at once, without a checkpoint.',
+  text: [
+    'savepoint: the sources stop where they are, and the next job of this name continues from there.',
+    'drain: the input ends, all windows close, and no job can continue. cancel: at once, without a checkpoint.',
+  ].join(' '),
   button: 'Stop it',
   danger: true,
-  fields: [{ name: 'mode', label: 'How', options: ['drain', 'cancel'], value: 'drain' }],
+  fields: [{ name: 'mode', label: 'How', options: ['savepoint', 'drain', 'cancel'], value: 'savepoint' }, person.field()],
   path: () => `jobs/${one.id}/stop`,
-  body: (v) => ({ mode: v.mode }),
-  line: (v) => ['job', 'stop', ...(v.mode === 'cancel' ? ['--cancel'] : []), job(one)],
+  body: (v) => ({ mode: v.mode, who: person.remember(v.who) }),
+  line: (v) => ['job', 'stop', ...(v.mode === 'savepoint' ? [] : [`--${v.mode}`]), job(one)],
 });
 
 export const stopWithSavepoint = (one) => ask({

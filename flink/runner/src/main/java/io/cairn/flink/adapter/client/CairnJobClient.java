@@ -123,7 +123,7 @@ final class CairnJobClient implements JobClient, FlinkInterfaces.Coordination {
   public CompletableFuture<String> stopWithSavepoint(
       boolean drain, @Nullable String directory, SavepointFormatType format) {
     return drain
-        ? unsupported("Cairn takes no savepoint of a drained job; use 'cairn job stop'")
+        ? unsupported("Cairn takes no savepoint of a drained job; use 'cairn job stop --drain'")
         : savepoint(directory, true);
   }
 
