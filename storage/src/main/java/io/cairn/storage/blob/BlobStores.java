@@ -49,6 +49,9 @@ public final class BlobStores {
   /** The setting for the keytab file that holds the key of {@link #KERBEROS_PRINCIPAL}. */
   static final String KERBEROS_KEYTAB = "cairn.kerberos.keytab";
 
+  /** Marks the settings of a store that {@link #openPrivate} opens. */
+  static final String PRIVATE = "cairn.private";
+
   private static final String UPLOADS = "uploads";
 
   /** A process with only local stores need not load Hadoop's classes. */
@@ -167,6 +170,17 @@ public final class BlobStores {
   }
 
   /**
+   * Works like {@link #open}, for a store that holds state. What is written to it is closed to
+   * users outside the group, whatever the umask permits.
+   */
+  public static BlobStore openPrivate(URI root, Map<String, String> hadoopSettings)
+      throws IOException {
+    Map<String, String> settings = new LinkedHashMap<>(hadoopSettings);
+    settings.put(PRIVATE, "true");
+    return open(root, settings);
+  }
+
+  /**
    * Opens a store. A {@code file://} store uses the JDK's file API and syncs its files to disk.
    * Every other scheme uses Hadoop. The root directory does not have to exist.
    *
@@ -187,7 +201,7 @@ public final class BlobStores {
               + " file:///path");
     }
     if (scheme.equals("file")) {
-      return new LocalBlobStore(Path.of(path));
+      return new LocalBlobStore(Path.of(path), hadoopSettings.containsKey(PRIVATE));
     }
     LateBlobStore.Opening opening =
         () -> {

@@ -24,6 +24,8 @@ import org.apache.hadoop.fs.Options.OpenFileOptions;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.StreamCapabilities;
 import org.apache.hadoop.fs.UnsupportedFileSystemException;
+import org.apache.hadoop.fs.permission.FsAction;
+import org.apache.hadoop.fs.permission.FsPermission;
 import org.apache.hadoop.hdfs.DistributedFileSystem;
 import org.apache.hadoop.hdfs.client.HdfsDataInputStream;
 import org.apache.hadoop.util.functional.FutureIO;
@@ -135,6 +137,14 @@ final class HadoopBlobStore implements AppendingStore {
       // Hadoop's shutdown hook would close the client while Cairn's hook is still finishing
       // uploads.
       configuration.setBoolean(CommonConfigurationKeysPublic.FS_AUTOMATIC_CLOSE_KEY, false);
+      // A umask in Cairn's own configuration is the user's choice for this store.
+      if (settings.containsKey(BlobStores.PRIVATE)
+          && !settings.containsKey(FsPermission.UMASK_LABEL)) {
+        FsPermission site = FsPermission.getUMask(configuration);
+        FsPermission.setUMask(
+            configuration,
+            new FsPermission(site.getUserAction(), site.getGroupAction(), FsAction.ALL));
+      }
       if (!root.getScheme().equals("s3a")) {
         KerberosLogin.ensure(configuration);
       }

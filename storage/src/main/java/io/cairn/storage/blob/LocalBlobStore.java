@@ -19,9 +19,12 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -38,10 +41,34 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalBlobStore implements BlobStore {
 
+  private static final FileAttribute<?>[] NO_LIMIT = {};
+
   private final Path root;
 
+  /** The most that a new file or directory permits. The umask takes away more. */
+  private final FileAttribute<?>[] ofFiles;
+
+  private final FileAttribute<?>[] ofDirectories;
+
   LocalBlobStore(Path root) {
+    this(root, false);
+  }
+
+  /**
+   * Creates a store.
+   *
+   * @param closed whether new files and directories are closed to users outside their group
+   */
+  LocalBlobStore(Path root, boolean closed) {
     this.root = root.toAbsolutePath().normalize();
+    this.ofFiles = closed ? permitting("rw-rw----") : NO_LIMIT;
+    this.ofDirectories = closed ? permitting("rwxrwx---") : NO_LIMIT;
+  }
+
+  private static FileAttribute<?>[] permitting(String permissions) {
+    return new FileAttribute<?>[] {
+      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
+    };
   }
 
   @Override
@@ -49,7 +76,8 @@ final class LocalBlobStore implements BlobStore {
     Path file = resolve(path);
     createParents(file);
     FileChannel channel =
-        FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        FileChannel.open(
+            file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), ofFiles);
     return new LocalOutput(file, channel);
   }
 
@@ -183,7 +211,7 @@ final class LocalBlobStore implements BlobStore {
     if (!Files.isDirectory(parent)) {
       createParents(parent);
       try {
-        Files.createDirectories(parent);
+        Files.createDirectories(parent, parent.startsWith(root) ? ofDirectories : NO_LIMIT);
       } catch (FileAlreadyExistsException e) {
         // Callers would take that exception to mean that their own file exists.
         throw (IOException)

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -16,6 +18,25 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BlobStoresTest {
+  @Test
+  void aPrivateStoreIsClosedToOthersAndASinksStoreFollowsTheUmask(@TempDir Path directory)
+      throws IOException {
+    try (BlobStore state = BlobStores.openPrivate(directory.resolve("a/state").toUri(), Map.of());
+        BlobStore output = BlobStores.open(directory.resolve("output").toUri(), Map.of())) {
+      state.create("jobs/file").close();
+      output.create("file").close();
+    }
+    for (String path : List.of("a/state", "a/state/jobs", "a/state/jobs/file")) {
+      assertTrue(permissions(directory.resolve(path)).endsWith("---"), path);
+    }
+    Path usual = Files.createDirectory(directory.resolve("usual"));
+    assertEquals(permissions(usual), permissions(directory.resolve("a")));
+    assertEquals(permissions(usual), permissions(directory.resolve("output")));
+  }
+
+  private static String permissions(Path path) throws IOException {
+    return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
+  }
 
   @ParameterizedTest
   @CsvSource({

@@ -5,13 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.FileAlreadyExistsException;
 import java.util.Map;
+import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.fs.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @ExtendWith(MiniHdfs.Shared.class)
 @Tag("slow")
@@ -49,6 +55,24 @@ class HadoopBlobStoreIT extends BlobStoreContract {
             .findAny()
             .orElseThrow()
             .length());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, , 644", "true, , 640", "true, 002, 664"})
+  void onlyAPrivateStoreClosesItsFilesUnlessAUmaskIsChosen(boolean closed, String umask, int mode)
+      throws IOException {
+    URI root = hdfs.uri("/mode-" + mode);
+    Map<String, String> settings =
+        umask == null ? Map.of() : Map.of("fs.permissions.umask-mode", umask);
+    try (BlobStore opened =
+            closed ? BlobStores.openPrivate(root, settings) : BlobStores.open(root, settings);
+        FileSystem files = FileSystem.newInstance(root, new Configuration())) {
+      opened.create("jobs/a").close();
+      assertEquals(mode, files.getFileStatus(new Path(root + "/jobs/a")).getPermission().toOctal());
+      assertEquals(
+          mode + (closed && umask == null ? 110 : 111),
+          files.getFileStatus(new Path(root + "/jobs")).getPermission().toOctal());
+    }
   }
 
   @Test

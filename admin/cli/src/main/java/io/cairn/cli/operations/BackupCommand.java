@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -35,16 +35,17 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * Implements {@code cairn cluster backup}, which takes a savepoint of each running job and copies
- * the savepoints to another store.
+ * Implements {@code cairn cluster backup}, which copies to another store a new savepoint of each
+ * running job, and the last state of each name whose job has ended.
  */
 @Command(
     name = "backup",
     description = {
-      "Back up everything that a new cluster needs to resume the running jobs.",
+      "Back up everything that a new cluster needs to resume the jobs.",
       "",
       "For each job, the command takes a savepoint, copies it and the job's jars to TARGET,"
           + " and verifies the copy. Only then are older backups deleted. The jobs keep running."
+          + " Of a job that has ended, it copies the state from which its name would continue."
           + " To resume a job, pass the printed directory to 'cairn job restore'. The exit code"
           + " is 1 if any job got no new backup."
     },
@@ -58,9 +59,6 @@ public final class BackupCommand implements Callable<Integer> {
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
   private static final long POLL_MILLIS = 500;
-
-  /** The states of jobs that need no backup, because they have finished or were cancelled. */
-  private static final Set<String> OVER = Set.of("FINISHED", "CANCELLED");
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private AdminOptions admin = new AdminOptions();
@@ -108,17 +106,23 @@ public final class BackupCommand implements Callable<Integer> {
     ArrayNode backups = answer.putArray("backups");
     List<String> lines = new ArrayList<>();
     try (BlobStore from = BlobStores.open(TypedPlace.uri(root), hadoop);
-        BlobStore to = BlobStores.open(TypedPlace.uri(target), hadoop)) {
+        BlobStore to = BlobStores.openPrivate(TypedPlace.uri(target), hadoop)) {
       JobBackup backup =
           new JobBackup(from, to, keep, new Publication(Duration.ofSeconds(seconds), this::note));
+      Map<String, JobInfo> newest = new LinkedHashMap<>();
       for (JobInfo job : admin.ask(AdminClient::jobs)) {
+        newest.merge(job.name(), job, (one, other) -> one.id() > other.id() ? one : other);
+      }
+      for (JobInfo job : newest.values()) {
         String name = job.name();
-        if (OVER.contains(job.state())) {
-          continue;
-        }
         try {
+          Optional<String> copied =
+              job.hasEnded() ? backupLast(backup, job) : Optional.of(backup(backup, job));
+          if (copied.isEmpty()) {
+            continue;
+          }
           String place = TypedPlace.uri(target).toString().replaceFirst("/+$", "");
-          String path = place + "/" + backup(backup, job);
+          String path = place + "/" + copied.get();
           backups.addObject().put("job", name).put("path", path);
           lines.add(name + ": " + path);
           report(job, true);
@@ -139,6 +143,9 @@ public final class BackupCommand implements Callable<Integer> {
 
   /** Tells the cluster the result, for its metrics. A backup is good even if this fails. */
   private void report(JobInfo job, boolean succeeded) throws InterruptedException {
+    if (job.hasEnded()) {
+      return;
+    }
     try {
       admin.client().job(job.id()).reportBackup(succeeded);
     } catch (AdminException e) {
@@ -171,6 +178,15 @@ public final class BackupCommand implements Callable<Integer> {
         admin.ask(client -> client.job(id).deleteSavepoint(name));
       }
     }
+  }
+
+  private Optional<String> backupLast(JobBackup backup, JobInfo job)
+      throws IOException, InterruptedException {
+    Optional<LastState> last = admin.ask(client -> LastState.of(client, job));
+    if (last.isPresent()) {
+      backup.copyLast(last.get().jobRoot(), last.get().directory());
+    }
+    return last.map(LastState::directory);
   }
 
   private String await(long id, String name) throws InterruptedException {

@@ -7,16 +7,20 @@ import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.BlobStore;
+import io.cairn.storage.snapshot.CorruptSnapshotException;
 import io.cairn.storage.snapshot.SnapshotVerifier;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
- * Copies savepoints, and the jars and libraries of their jobs, to a backup store. Each file has the
- * same path in the backup store as in the cluster's store. Therefore {@code cairn job restore} can
- * read the backup just as it reads the store of a lost cluster. Only one thread may use an
- * instance.
+ * Copies savepoints and checkpoints, and the jars and libraries of their jobs, to a backup store.
+ * Each file has the same path in the backup store as in the cluster's store. Therefore {@code cairn
+ * job restore} can read the backup just as it reads the store of a lost cluster. Only one thread
+ * may use an instance.
  */
 final class JobBackup {
   /**
@@ -47,8 +51,28 @@ final class JobBackup {
    * @throws IOException if the copy is incomplete or damaged; the older backups are then kept
    */
   void copy(String directory) throws IOException, InterruptedException {
+    copy(directory, directory);
+    prune(directory.substring(0, directory.lastIndexOf('/')));
+  }
+
+  /**
+   * Copies the last checkpoint or savepoint of a job that has ended, and verifies the copy. A copy
+   * from an earlier run is kept if it is still whole.
+   *
+   * @param jobRoot the directory to which the paths of the segments are relative
+   */
+  void copyLast(String jobRoot, String directory) throws IOException, InterruptedException {
+    try {
+      verify(StoredCheckpoint.read(to, jobRoot, directory));
+    } catch (CorruptSnapshotException | NoSuchFileException missingOrDamaged) {
+      to.deleteTree(directory);
+      copy(jobRoot, directory);
+    }
+  }
+
+  private void copy(String jobRoot, String directory) throws IOException, InterruptedException {
     boolean unused = publication.await(from, directory); // The next line says what is missing.
-    StoredCheckpoint savepoint = StoredCheckpoint.read(from, directory, directory);
+    StoredCheckpoint savepoint = StoredCheckpoint.read(from, jobRoot, directory);
     String jar = "jars/" + savepoint.metadata().spec().jarSha256() + ".jar";
     if (from.exists(jar)) {
       copyOnce(jar);
@@ -57,14 +81,28 @@ final class JobBackup {
       copyOnce(library.path());
     }
     try {
-      copyTree(directory);
+      if (jobRoot.equals(directory)) {
+        copyTree(directory);
+      } else {
+        copySegments(savepoint);
+      }
       copyFile(directory + "/" + METADATA, directory + "/" + METADATA);
-      verify(StoredCheckpoint.read(to, directory, directory));
+      verify(StoredCheckpoint.read(to, jobRoot, directory));
     } catch (IOException e) {
       to.deleteTree(directory); // A restore would otherwise pick this broken copy.
       throw e;
     }
-    prune(directory.substring(0, directory.lastIndexOf('/')));
+  }
+
+  /** Unlike a savepoint, a checkpoint has its segments outside its directory. */
+  private void copySegments(StoredCheckpoint checkpoint) throws IOException {
+    Set<String> segments = new TreeSet<>();
+    checkpoint.tasks().forEach(task -> segments.addAll(task.snapshot().segments()));
+    for (String segment : segments) {
+      String path = checkpoint.jobRoot() + "/" + segment;
+      to.delete(path);
+      copyFile(path, path);
+    }
   }
 
   /** Copies a jar, unless an earlier backup has copied it. */
