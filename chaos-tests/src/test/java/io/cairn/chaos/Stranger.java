@@ -43,7 +43,7 @@ enum Stranger {
   private static final int PATIENCE_MILLIS = 20_000;
   private static final int ALERT = 21;
   private static final byte[] REQUEST =
-      "GET /api/v1/cluster HTTP/1.1\r\nHost: h\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+      "GET /api/v1/cluster HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
   /** A ClientHello of TLS 1.1: one suite, of AES-128 and SHA-1, and no extension. */
   private static final byte[] HELLO_1_1 =

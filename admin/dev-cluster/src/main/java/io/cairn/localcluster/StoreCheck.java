@@ -46,7 +46,7 @@ final class StoreCheck {
 
   private static void write(String root, Map<String, String> settings) {
     String file = "trial-" + UUID.randomUUID();
-    try (BlobStore store = BlobStores.open(URI.create(root), settings)) {
+    try (BlobStore store = BlobStores.openPrivate(URI.create(root), settings)) {
       store.create(file).close();
       store.delete(file);
     } catch (IOException e) {

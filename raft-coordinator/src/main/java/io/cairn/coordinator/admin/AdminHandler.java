@@ -104,6 +104,7 @@ final class AdminHandler extends Handler.Abstract {
     CompletableFuture<Reply> reply;
     work.begin();
     try {
+      access.requireKnownHost(request);
       if (answersItself(request, response, callback)) {
         return true;
       }

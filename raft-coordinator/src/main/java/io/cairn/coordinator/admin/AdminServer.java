@@ -201,7 +201,7 @@ public final class AdminServer implements AutoCloseable {
     this.join = join(entrance, live);
     this.audit = startAudit(observation);
     JarReceiver jars = new JarReceiver(stores.own(), fit, jarThreads, System::nanoTime);
-    AccessControl access = new AccessControl(entrance.access());
+    AccessControl access = new AccessControl(entrance.access(), entrance.address().resolve());
     AdminHandler handler = new AdminHandler(routes, jars, events, pages(observation), access, work);
     server.setHandler(PathPrefix.around(entrance.pathPrefix(), handler));
   }

@@ -157,7 +157,9 @@ final class Coordinator implements AutoCloseable {
     Membership membership = config.replication().membership();
     ExecutorService answers = Executors.newSingleThreadExecutor(Daemons.named("peer-answers"));
     components.push(answers::shutdownNow);
-    PeerClient peers = new PeerClient(answers, tls, AdminAccess.of(config.security()));
+    PeerClient peers =
+        new PeerClient(
+            answers, tls, AdminAccess.of(config.security(), config.self().admin().host()));
     components.push(new MembershipWatch(cluster, membership, peers, bootstrap, removed).start());
     components.push(new StoreWatch(replica, leader, claim, admin.probes().store(), peers).start());
     var agents = new SicknessWatch.Agents(progress.health(), liveness);
@@ -257,7 +259,7 @@ final class Coordinator implements AutoCloseable {
                 new AdminServer.Entrance(
                     config.bind().admin(),
                     components.tls(),
-                    AdminAccess.of(config.security()),
+                    AdminAccess.of(config.security(), config.self().admin().host()),
                     config.authority().flatMap(OwnAuthority::forAgents),
                     config.pathPrefix()),
                 cluster,
@@ -306,7 +308,7 @@ final class Coordinator implements AutoCloseable {
   private static BlobStore openStore(CoordinatorConfig config) {
     try {
       BlobStores.clearUploads(config.dataDir());
-      return BlobStores.open(config.blobStore(), config.hadoop());
+      return BlobStores.openPrivate(config.blobStore(), config.hadoop());
     } catch (IOException | IllegalArgumentException e) {
       throw config.faults().top("blobStore", config.blobStore() + ": " + e.getMessage());
     }

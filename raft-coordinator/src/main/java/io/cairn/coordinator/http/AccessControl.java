@@ -4,9 +4,11 @@ import io.cairn.process.security.Authentication;
 import io.cairn.process.security.Principal;
 import io.cairn.process.security.Role;
 import io.cairn.protocol.channel.Complaints;
+import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import javax.security.auth.x500.X500Principal;
 import org.eclipse.jetty.http.HttpHeader;
@@ -29,10 +31,25 @@ public final class AccessControl {
   private static final Logger LOG = LoggerFactory.getLogger(AccessControl.class);
 
   private final AdminAccess access;
+  private final InetSocketAddress listening;
   private final Complaints complaints = new Complaints(System::nanoTime);
 
-  public AccessControl(AdminAccess access) {
+  public AccessControl(AdminAccess access, InetSocketAddress listening) {
     this.access = access;
+    this.listening = listening;
+  }
+
+  /**
+   * Refuses a request that a web page may have sent through DNS rebinding.
+   *
+   * @throws ProblemException with status 403 if the request names a foreign host
+   */
+  public void requireKnownHost(Request request) {
+    Optional<String> refusal =
+        access.authentication().refusalOfHost(listening, request.getHeaders().get(HttpHeader.HOST));
+    if (refusal.isPresent()) {
+      throw ProblemException.of(403, "forbidden", refusal.get());
+    }
   }
 
   /**

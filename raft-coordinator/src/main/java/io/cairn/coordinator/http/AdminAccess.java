@@ -23,10 +23,18 @@ public record AdminAccess(
     return new AdminAccess(Authentication.off(), Optional.empty(), true);
   }
 
-  /** Returns the settings from the configuration file. */
-  public static AdminAccess of(SecuritySettings settings) {
+  /**
+   * Returns the settings from the configuration file.
+   *
+   * @param ownHost the name by which the other coordinators address this one
+   */
+  public static AdminAccess of(SecuritySettings settings, String ownHost) {
     return new AdminAccess(
-        settings.authentication(), settings.coordinatorSecret(), settings.openMetrics());
+        settings.asksPeople()
+            ? settings.authentication()
+            : Authentication.off(settings.hostNames().and(ownHost)),
+        settings.coordinatorSecret(),
+        settings.openMetrics());
   }
 
   /** Adds this coordinator's secret to a request for another coordinator. */

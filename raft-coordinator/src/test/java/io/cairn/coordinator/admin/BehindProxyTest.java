@@ -17,11 +17,13 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,6 +92,18 @@ class BehindProxyTest {
     assertEquals(status, answer.status(), answer.text());
     if (status == 403 && site == null) {
       assertTrue(answer.text().contains("proxy_set_header Host"), answer.text());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/", "/metrics", "/api/v1/jobs", "/ops/cairn/api/v1/events"})
+  void withoutAuthenticationAForeignHostIsRefused(String path) throws Exception {
+    try (Socket socket = new Socket(address.host(), address.port())) {
+      socket.setSoTimeout((int) BOUND.toMillis());
+      String request = "GET %s HTTP/1.1\r\nHost: page.example\r\nConnection: close\r\n\r\n";
+      socket.getOutputStream().write(request.formatted(path).getBytes(StandardCharsets.UTF_8));
+      String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      assertTrue(answer.startsWith("HTTP/1.1 403") && answer.contains("hostNames"), answer);
     }
   }
 

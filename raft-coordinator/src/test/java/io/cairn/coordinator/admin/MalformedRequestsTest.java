@@ -172,7 +172,8 @@ class MalformedRequestsTest {
     StringBuilder text = new StringBuilder();
     text.append(pick(METHODS, random)).append(' ').append(pick(PATHS, random));
     text.append(random.nextInt(10) == 0 ? " HTTP/9.9" : " HTTP/1.1").append("\r\n");
-    text.append(random.nextInt(10) == 0 ? "" : "Host: h\r\n").append("Connection: close\r\n");
+    text.append(random.nextInt(10) == 0 ? "" : "Host: localhost\r\n")
+        .append("Connection: close\r\n");
     text.append(more);
     String header = pick(HEADERS, random);
     text.append(header).append(header.isEmpty() ? "" : "\r\n");

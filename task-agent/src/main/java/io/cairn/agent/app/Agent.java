@@ -235,7 +235,7 @@ public final class Agent implements AutoCloseable {
   private BlobStore openStore() {
     try {
       BlobStores.clearUploads(config.dataDir());
-      return resources.own(BlobStores.open(config.blobStore(), config.hadoop()));
+      return resources.own(BlobStores.openPrivate(config.blobStore(), config.hadoop()));
     } catch (IOException | IllegalArgumentException e) {
       throw config.faults().top("blobStore", config.blobStore() + ": " + e.getMessage());
     }

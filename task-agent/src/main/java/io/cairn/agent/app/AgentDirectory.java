@@ -4,6 +4,7 @@ import io.cairn.agent.snapshot.Directories;
 import io.cairn.process.ExitCode;
 import io.cairn.process.Repeated;
 import io.cairn.process.history.HistoryWriter;
+import io.cairn.process.security.PrivateDirectory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -82,7 +83,7 @@ final class AgentDirectory implements AutoCloseable {
   }
 
   private FileChannel lock() throws IOException {
-    Files.createDirectories(root);
+    PrivateDirectory.create(root);
     FileChannel opened =
         FileChannel.open(lockFile(), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     try {

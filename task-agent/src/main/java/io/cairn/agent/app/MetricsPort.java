@@ -52,6 +52,7 @@ final class MetricsPort implements AutoCloseable {
 
   private final EventLoopGroup threads =
       new NioEventLoopGroup(1, new DefaultThreadFactory("metrics", true));
+  private final InetSocketAddress address;
   private final Metrics metrics;
   private final Optional<Tls> tls;
   private final Authentication authentication;
@@ -78,6 +79,7 @@ final class MetricsPort implements AutoCloseable {
       Supplier<Optional<String>> whyNotReady,
       Supplier<Optional<Standstill>> standstill)
       throws IOException {
+    this.address = address;
     this.metrics = metrics;
     this.tls = tls;
     this.authentication = authentication;
@@ -143,6 +145,11 @@ final class MetricsPort implements AutoCloseable {
   private FullHttpResponse answer(FullHttpRequest request) {
     if (request.decoderResult().isFailure()) {
       return text(HttpResponseStatus.BAD_REQUEST, "this is not a valid HTTP request");
+    }
+    Optional<String> foreign =
+        authentication.refusalOfHost(address, request.headers().get(HttpHeaderNames.HOST));
+    if (foreign.isPresent()) {
+      return text(HttpResponseStatus.FORBIDDEN, foreign.get());
     }
     String path = request.uri().split("\\?", 2)[0];
     if (path.equals("/live")) {

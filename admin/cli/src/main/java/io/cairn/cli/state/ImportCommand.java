@@ -192,7 +192,7 @@ final class ImportCommand implements Callable<Integer> {
 
   private ObjectNode first(DescribedJob job, Workspace workspace) {
     URI root = TypedPlace.uri(checkpoint);
-    try (BlobStore store = BlobStores.open(root, options.hadoop());
+    try (BlobStore store = BlobStores.openPrivate(root, options.hadoop());
         OpenState empty = EmptyState.of(job, workspace)) {
       NewSavepoint target = NewSavepoint.first(root, store, name, job.code());
       return write(empty, target, workspace).without("original");
@@ -287,7 +287,7 @@ final class ImportCommand implements Callable<Integer> {
     URI uri = TypedPlace.uri(file);
     int slash = uri.getPath().lastIndexOf('/');
     URI directory = TypedPlace.withPath(uri, uri.getPath().substring(0, slash));
-    try (BlobStore store = BlobStores.open(directory, options.hadoop());
+    try (BlobStore store = BlobStores.openPrivate(directory, options.hadoop());
         BlobInput bytes = store.openForeign(uri.getPath().substring(slash + 1))) {
       ImportedFile rows = edit.beginFile(file, FileKind.ofContent(bytes, wanted), wanted, replace);
       progress.begin("reading", bytes.length());

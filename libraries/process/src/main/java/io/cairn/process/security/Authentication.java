@@ -1,5 +1,6 @@
 package io.cairn.process.security;
 
+import java.net.InetSocketAddress;
 import java.util.Optional;
 import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ public final class Authentication {
   private final @Nullable TokenFile tokens;
   private final @Nullable SecretFile coordinators;
   private final CertificateGrants certificates;
+  private final HostNames hosts;
 
   /**
    * The result of authenticating a request.
@@ -42,7 +44,9 @@ public final class Authentication {
       boolean required,
       @Nullable TokenFile tokens,
       @Nullable SecretFile coordinators,
-      CertificateGrants certificates) {
+      CertificateGrants certificates,
+      HostNames hosts) {
+    this.hosts = hosts;
     this.required = required;
     this.tokens = tokens;
     this.coordinators = coordinators;
@@ -51,7 +55,12 @@ public final class Authentication {
 
   /** Returns an instance that accepts every request without credentials. */
   public static Authentication off() {
-    return new Authentication(false, null, null, CertificateGrants.none());
+    return off(HostNames.LOOPBACK);
+  }
+
+  /** Works like {@link #off()}, for a server that has further names. */
+  public static Authentication off(HostNames hosts) {
+    return new Authentication(false, null, null, CertificateGrants.none(), hosts);
   }
 
   /** Returns an instance that requires one of the given kinds of credentials. */
@@ -59,7 +68,12 @@ public final class Authentication {
       @Nullable TokenFile tokens,
       @Nullable SecretFile coordinators,
       CertificateGrants certificates) {
-    return new Authentication(true, tokens, coordinators, certificates);
+    return new Authentication(true, tokens, coordinators, certificates, HostNames.LOOPBACK);
+  }
+
+  /** Returns why a request with this header {@code Host} is refused; see {@link HostNames}. */
+  public Optional<String> refusalOfHost(InetSocketAddress listening, @Nullable String host) {
+    return required ? Optional.empty() : hosts.refusal(listening, host);
   }
 
   /**

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param openMetrics whether metrics are served without authentication
  * @param allowInsecure whether the process may listen on addresses other than loopback even if TLS
  *     or authentication is missing
+ * @param hostNames the names to which a server on loopback answers without authentication
  */
 public record SecuritySettings(
     Optional<TokenFile> tokens,
@@ -32,7 +33,8 @@ public record SecuritySettings(
     Optional<SecretFile> coordinatorSecret,
     CertificateGrants certificates,
     boolean openMetrics,
-    boolean allowInsecure) {
+    boolean allowInsecure,
+    HostNames hostNames) {
 
   private static final String SECTION = "security";
   private static final String TLS = "tls";
@@ -58,7 +60,8 @@ public record SecuritySettings(
         Optional.empty(),
         CertificateGrants.none(),
         false,
-        false);
+        false,
+        HostNames.LOOPBACK);
   }
 
   /**
@@ -106,7 +109,8 @@ public record SecuritySettings(
         coordinators,
         certificates,
         section.bool("openMetrics", false),
-        section.bool("allowInsecure", false));
+        section.bool("allowInsecure", false),
+        new HostNames(section.has("hostNames") ? section.texts("hostNames") : List.of()));
   }
 
   private static boolean asksPeople(CertificateGrants certificates) {
@@ -133,12 +137,12 @@ public record SecuritySettings(
     @Nullable TokenFile file = tokens.orElse(null);
     return asksPeople()
         ? Authentication.by(file, coordinatorSecret.orElse(null), certificates)
-        : Authentication.off();
+        : Authentication.off(hostNames);
   }
 
   /** Returns the {@link Authentication} that checks requests to read the metrics. */
   public Authentication metricsAuthentication() {
-    return openMetrics ? Authentication.off() : authentication();
+    return openMetrics ? Authentication.off(hostNames) : authentication();
   }
 
   /** Reloads the tokens and secrets in the background, so that checking one never reads a file. */

@@ -2,11 +2,11 @@ package io.cairn.coordinator.replication;
 
 import io.cairn.coordinator.replication.ReplicaStartException.Reason;
 import io.cairn.coordinator.replication.disk.Refusal;
+import io.cairn.process.security.PrivateDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
@@ -32,7 +32,7 @@ public final class DirectoryLock implements AutoCloseable {
   public static DirectoryLock take(Path directory) throws ReplicaStartException {
     FileChannel channel;
     try {
-      Files.createDirectories(directory);
+      PrivateDirectory.create(directory);
       channel =
           FileChannel.open(
               directory.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
