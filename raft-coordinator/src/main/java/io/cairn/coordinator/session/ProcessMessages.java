@@ -50,7 +50,13 @@ final class ProcessMessages {
         .map(
             one ->
                 new UnfencedAttempt(
-                    one.getJobId(), one.getJobName(), one.getAttempt(), one.getPart()))
+                    one.getJobId(),
+                    one.getJobName(),
+                    one.getAttempt(),
+                    one.getPart(),
+                    one.hasPauseAfterMillis()
+                        ? one.getPauseAfterMillis()
+                        : UnfencedAttempt.USUAL_PAUSE_AFTER_MILLIS))
         .toList();
   }
 

@@ -81,6 +81,7 @@ public final class Scenario {
   final CopyBoard board = new CopyBoard();
   private final Map<AgentId, Seen> agents = new HashMap<>();
   private final Set<AgentId> dead = new HashSet<>();
+  private List<UnfencedAttempt> cutOff = List.of();
   private Preparer preparer = new Preparer(board);
   Examiner examiner = new Examiner(true, () -> CompletableFuture.completedFuture(true));
   long nowMillis;
@@ -297,6 +298,11 @@ public final class Scenario {
     agents.put(new AgentId(id), new Seen(true, 0, reported));
   }
 
+  /** A lost agent has not yet paused these attempts. */
+  void cutOff(UnfencedAttempt... attempts) {
+    cutOff = List.of(attempts);
+  }
+
   void unfenced(String id, UnfencedAttempt... attempts) {
     agents.put(new AgentId(id), new Seen(true, 0, null, List.of(attempts)));
   }
@@ -426,6 +432,7 @@ public final class Scenario {
             nowMillis,
             registered,
             dead,
+            cutOff,
             LEASE,
             0,
             mayHandOver,

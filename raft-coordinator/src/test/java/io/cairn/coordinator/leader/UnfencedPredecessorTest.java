@@ -1,13 +1,20 @@
 package io.cairn.coordinator.leader;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.leader.agents.AgentLiveness;
 import io.cairn.coordinator.leader.agents.UnfencedAttempt;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.Samples;
 import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.value.AgentId;
+import io.cairn.coordinator.state.value.Incarnation;
 import io.cairn.coordinator.state.value.TaskPhase;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** An attempt does not start while its predecessor can write to a sink without fencing. */
@@ -35,6 +42,37 @@ final class UnfencedPredecessorTest {
     assertFalse(starts(s));
     s.unfenced("a1");
     assertTrue(starts(s));
+  }
+
+  @Test
+  void aRestartWaitsUntilALostAgentHasPausedTheOldSinks() {
+    Scenario s = Scenario.running();
+    failFirstTask(s);
+    s.cutOff(region(s, 0));
+    assertFalse(starts(s));
+    s.cutOff();
+    assertTrue(starts(s));
+  }
+
+  @Test
+  void aSilentAgentCountsAsWritingUntilItsPauseOrItsProvenDeath() {
+    AtomicLong nanos = new AtomicLong();
+    AgentLiveness liveness = new AgentLiveness(nanos::get);
+    AgentId agent = new AgentId("a1");
+    Incarnation process = new Incarnation(1);
+    UnfencedAttempt soon = new UnfencedAttempt(1, "soon", 1, 0, 10_000);
+    UnfencedAttempt usual = new UnfencedAttempt(2, "usual", 1, 0);
+    liveness.heard(agent, process);
+    liveness.recordUnfenced(
+        agent, process, List.of(soon, usual, new UnfencedAttempt(3, "never", 1, 0, 0)));
+    liveness.disconnected(agent, process);
+
+    nanos.set(TimeUnit.SECONDS.toNanos(11));
+    assertEquals(List.of(soon, usual), liveness.unpaused(agent, process));
+    nanos.set(TimeUnit.SECONDS.toNanos(13));
+    assertEquals(List.of(usual), liveness.unpaused(agent, process));
+    liveness.provedDead(agent, process);
+    assertEquals(List.of(), liveness.unpaused(agent, process));
   }
 
   @Test

@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>While the agent has a leader, it reports the attempts that may still write, and the leader
  * starts no successor. Without a leader, the agent cannot know whether a successor runs, so it
- * pauses those sinks after a while. This class is thread-safe.
+ * pauses those sinks after a while. A leader that has lost the agent waits for that time. This
+ * class is thread-safe.
  */
 final class UnfencedAttempts {
   private static final Logger log = LoggerFactory.getLogger(UnfencedAttempts.class);
@@ -84,6 +85,7 @@ final class UnfencedAttempts {
             .setJobName(deploy.getSpec().getName())
             .setAttempt(deploy.getAttempt())
             .setPart(region)
+            .setPauseAfterMillis(pauseAfter.toMillis())
             .build();
     entries.add(new Entry(attempt, gates, isValid, nanos.getAsLong()));
     gates.onChange(() -> news.set(true));

@@ -86,6 +86,7 @@ public final class SteppedLeader implements ReplicatedState {
             state.elapsedMillis(),
             Map.of(AGENT, new LeaderView.Seen(true, 0, heartbeat, unfenced)),
             Set.of(),
+            List.of(),
             LEASE_MILLIS,
             0,
             false,

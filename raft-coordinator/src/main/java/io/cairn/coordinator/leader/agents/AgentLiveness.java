@@ -197,6 +197,21 @@ public final class AgentLiveness {
     return last != null && last.getKey().equals(incarnation) ? last.getValue() : List.of();
   }
 
+  /**
+   * Returns the attempts of a lost incarnation that may still write, because it is not known to be
+   * dead, and has not been silent for long enough to have paused them.
+   */
+  public List<UnfencedAttempt> unpaused(AgentId agent, Incarnation incarnation) {
+    Contact last = of(agent, incarnation).orElse(null);
+    if (last == null || last.dead()) {
+      return List.of();
+    }
+    long silentMillis = TimeUnit.NANOSECONDS.toMillis(nanoClock.getAsLong() - last.nanos());
+    return unfenced(agent, incarnation).stream()
+        .filter(tasks -> tasks.isPausedLater(silentMillis))
+        .toList();
+  }
+
   /** Returns the status from the last heartbeat, or null if the incarnation has sent none. */
   public @Nullable Reported reported(AgentId agent, Incarnation incarnation) {
     Map.Entry<Incarnation, Reported> last = heartbeats.get(agent);

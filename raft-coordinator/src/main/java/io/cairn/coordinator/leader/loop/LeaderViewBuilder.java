@@ -2,6 +2,7 @@ package io.cairn.coordinator.leader.loop;
 
 import io.cairn.coordinator.leader.agents.AgentLiveness;
 import io.cairn.coordinator.leader.agents.AgentTroubles;
+import io.cairn.coordinator.leader.agents.UnfencedAttempt;
 import io.cairn.coordinator.leader.plan.Diagnosis;
 import io.cairn.coordinator.leader.plan.LeaderView;
 import io.cairn.coordinator.leader.plan.LeaderView.Seen;
@@ -14,8 +15,10 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Incarnation;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -129,12 +132,15 @@ public final class LeaderViewBuilder {
     noteArrivals(latest.state());
     Map<AgentId, Seen> agents = new HashMap<>();
     Set<AgentId> dead = new HashSet<>();
+    List<UnfencedAttempt> cutOff = new ArrayList<>();
     for (AgentState agent : latest.state().agents().values()) {
       if (liveness.of(agent.id(), agent.incarnation()).filter(row -> row.dead()).isPresent()) {
         dead.add(agent.id());
       }
       if (agent.status() == AgentStatus.REGISTERED) {
         agents.put(agent.id(), seen(agent, lease, heardUpToNanos));
+      } else {
+        cutOff.addAll(liveness.unpaused(agent.id(), agent.incarnation()));
       }
     }
     registered.keySet().retainAll(agents.keySet());
@@ -150,6 +156,7 @@ public final class LeaderViewBuilder {
         nowMillis(),
         agents,
         dead,
+        cutOff,
         lease,
         graceMillis(lease),
         mayHandOver,

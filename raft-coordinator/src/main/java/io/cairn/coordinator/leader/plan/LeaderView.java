@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param nowMillis this leader's monotonic clock, which times its retries
  * @param agents the status of this leader's contact with each REGISTERED agent
  * @param dead the agents whose processes are known to have ended, whether declared lost or not
+ * @param cutOff the attempts on lost agents whose sinks have no fencing and are not yet paused
  * @param leaseMillis how long an agent may stay silent before it is declared lost
  * @param graceMillis the remaining grace period, during which a new leader declares no agent lost
  * @param mayHandOver whether the leadership may be transferred; false if that was tried recently
@@ -42,6 +44,7 @@ public record LeaderView(
     long nowMillis,
     Map<AgentId, Seen> agents,
     Set<AgentId> dead,
+    List<UnfencedAttempt> cutOff,
     long leaseMillis,
     long graceMillis,
     boolean mayHandOver,
@@ -85,6 +88,7 @@ public record LeaderView(
   public LeaderView {
     agents = Map.copyOf(agents);
     dead = Set.copyOf(dead);
+    cutOff = List.copyOf(cutOff);
   }
 
   public LeaderView with(Preparations prepared) {
@@ -102,6 +106,7 @@ public record LeaderView(
         nowMillis,
         agents,
         dead,
+        cutOff,
         leaseMillis,
         graceMillis,
         mayHandOver,
@@ -143,10 +148,10 @@ public record LeaderView(
     return taken;
   }
 
-  /** Returns whether an agent that is not lost has tasks that could write beside the job's next. */
+  /** Returns whether an agent has tasks that could write beside the job's next. */
   public boolean hasUnfencedPredecessor(JobState job) {
-    return agents.values().stream()
-        .flatMap(seen -> seen.unfenced().stream())
+    return Stream.concat(
+            cutOff.stream(), agents.values().stream().flatMap(seen -> seen.unfenced().stream()))
         .anyMatch(tasks -> tasks.precedes(job));
   }
 
