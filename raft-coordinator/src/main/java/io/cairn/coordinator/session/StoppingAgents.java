@@ -5,6 +5,7 @@ import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobChange;
 import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.PendingDrain;
 import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.value.AgentId;
 
@@ -35,6 +36,9 @@ final class StoppingAgents {
 
   private static boolean canMove(ClusterState state, JobState job) {
     JobChange move = JobChange.nextMove(state, job);
+    if (move instanceof PendingDrain && PendingDrain.isForbidden(state, job)) {
+      return false;
+    }
     // A move that has begun ends with a checkpoint, which saves work even if the slots are gone.
     return (move != null && move.phase() == JobChange.Phase.CUTTING)
         || Slots.lack(state, job, job.spec().graph()) == null

@@ -116,7 +116,9 @@ public final class ChangeDuties {
           && !UpgradeCut.awaitsSink(view.state(), job, pending.upgrade(), view.elapsedMillis());
     }
     // The request for a relocation cannot be undone, so the job must fit on the other agents.
-    return !(change instanceof PendingDrain) || Destinations.hasRoomElsewhere(plan, job);
+    return !(change instanceof PendingDrain)
+        || (!PendingDrain.isForbidden(view.state(), job)
+            && Destinations.hasRoomElsewhere(plan, job));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.state.model;
 
 import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.state.setting.Setting;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,22 @@ public record PendingDrain(@Override JobState job) implements JobChange {
     return kind == CheckpointKind.PERIODIC && phase() == Phase.CUTTING
         ? "the job is being moved off an agent"
         : null;
+  }
+
+  /**
+   * Returns whether a move would make the job begin again, although it forbids restarts and nobody
+   * has asked for more than the stop of an agent. Such a job stays, and fails when that agent ends.
+   */
+  public static boolean isForbidden(ClusterState state, JobState job) {
+    AttemptState attempt = job.attempt();
+    return job.spec().graph().beginsAgain()
+        && job.policy().get(Setting.MAX_RESTARTS) == 0
+        && attempt != null
+        && !attempt.relocating()
+        && attempt.destination().isEmpty()
+        && attempt.placement().stream()
+            .map(place -> state.agent(place.agent()))
+            .allMatch(agent -> agent == null || (agent.drain() == null && agent.serves(job)));
   }
 
   /**
