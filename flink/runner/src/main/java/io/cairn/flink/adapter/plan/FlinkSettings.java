@@ -40,6 +40,9 @@ public final class FlinkSettings {
   /** Cairn's checkpoint interval for a job that sets none. */
   private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(10);
 
+  /** Cairn's checkpoint timeout for a job that sets none. */
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(10);
+
   // This constant and the next two are Cairn's upper limits. A larger setting is lowered to the
   // limit, because doing so cannot change the job's result.
   private static final int MAX_RETAINED = 100;
@@ -122,6 +125,28 @@ public final class FlinkSettings {
     use(CheckpointingOptions.TOLERABLE_FAILURE_NUMBER)
         .ifPresent(count -> set("tolerableFailures", count));
     return interval.isPresent();
+  }
+
+  /**
+   * Makes the job restart before a transaction expires. A sink prepares one at each barrier, and
+   * commits it only with a later checkpoint if that one fails. After the expiry it would drop the
+   * output, whereas a restart writes it again. A fifth of the time is left for the commit.
+   */
+  void restartWithin(long transactionMillis) {
+    long interval = policy.getOrDefault("intervalMillis", DEFAULT_INTERVAL.toMillis());
+    long pause = Math.max(interval, policy.getOrDefault("minPauseMillis", 0L));
+    long usable = transactionMillis * 4 / 5;
+    long timeout = policy.getOrDefault("timeoutMillis", DEFAULT_TIMEOUT.toMillis());
+    if (interval == 0 || pause >= usable) {
+      policy.putIfAbsent("tolerableFailures", 0L);
+      return;
+    }
+    if (timeout > usable - pause) {
+      // Even with a long interval, a checkpoint must have some time.
+      timeout = Math.min(timeout, Math.max(usable - pause, transactionMillis / 5));
+      set("timeoutMillis", timeout);
+    }
+    policy.putIfAbsent("tolerableFailures", Math.max(0, usable / (pause + timeout) - 1));
   }
 
   private boolean isUnaligned() {

@@ -78,6 +78,7 @@ public final class Planner {
             backend -> given.set(StateBackendOptions.STATE_BACKEND, backend.getClass().getName()));
     FlinkSettings settings = new FlinkSettings(given, () -> DefaultCheckpoints.of(graph));
     UnsupportedJobs.check(graph, loader);
+    Sinks.transactionTimeoutMillis(graph.getStreamNodes()).ifPresent(settings::restartWithin);
     GraphChanges.apply(graph, settings.takesCheckpoints());
     Configuration forOperators = settings.forOperators();
     JobGraph job = FlinkApi.jobGraph(graph, forOperators, loader);

@@ -2,8 +2,11 @@ package io.cairn.flink.adapter.plan;
 
 import java.io.IOException;
 import java.io.Serializable;
+import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.flink.api.connector.sink2.SupportsCommitter;
@@ -42,6 +45,8 @@ final class Sinks {
   private static final Pattern TABLES =
       Pattern.compile("(org\\.apache\\.(iceberg|paimon|hudi)|io\\.delta)\\..*");
 
+  private static final String TIMEOUT = "transaction.timeout.ms";
+
   private Sinks() {}
 
   /**
@@ -58,6 +63,27 @@ final class Sinks {
                         || (part instanceof SupportsCommitter
                             && !isA(KAFKA, part)
                             && !isA(FILES, part)));
+  }
+
+  /** Returns the shortest time after which Kafka aborts a transaction of the job, if it has any. */
+  static OptionalLong transactionTimeoutMillis(Collection<StreamNode> nodes) {
+    return nodes.stream()
+        .map(Sinks::mainPart)
+        .filter(part -> isA(KAFKA, part) && !writesAtOnce((Serializable) part))
+        .flatMap(sink -> partsOf((Serializable) sink).stream())
+        .map(part -> part instanceof Properties settings ? settings.get(TIMEOUT) : null)
+        .map(value -> String.valueOf(value).strip())
+        .filter(value -> value.matches("\\d{1,10}"))
+        .mapToLong(Long::parseLong)
+        .min();
+  }
+
+  private static List<Object> partsOf(Serializable sink) {
+    try {
+      return ExactRestore.partsOf(sink);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Returns the sink or the operator of a node, or else its factory. */
