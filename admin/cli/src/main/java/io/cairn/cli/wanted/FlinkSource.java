@@ -117,7 +117,8 @@ public record FlinkSource(
     stored
         .subMap(SETTING, SETTING + Character.MAX_VALUE)
         .forEach((key, value) -> settings.put(key.substring(SETTING.length()), value));
-    settings.remove(DROPS_STATE); // That consent was given for an earlier upgrade.
+    // These consents were given for an earlier upgrade.
+    settings.keySet().removeAll(List.of(DROPS_STATE, "cairn.allow-changed-state"));
     boolean sql = program.toString().toLowerCase(Locale.ROOT).endsWith(".sql");
     return new FlinkSource(
         sql, stored.getOrDefault(CLASS, ""), arguments, settings, libraries, home, "");
