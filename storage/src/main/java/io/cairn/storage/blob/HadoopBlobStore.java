@@ -112,7 +112,10 @@ final class HadoopBlobStore implements AppendingStore {
       this.writing =
           root.getScheme().equals("s3a")
               ? new ConditionalObjects(fileSystem)
-              : new RenamedFiles(client, watch.directories());
+              : new RenamedFiles(
+                  client,
+                  watch.directories(),
+                  configuration.get(BlobStores.PRIVATE) == null ? null : this.root);
       this.unverified = new HadoopClient(root, configuration, files, false);
     } catch (IOException | RuntimeException e) {
       fileSystem.close();

@@ -22,7 +22,17 @@ final class RenamedFiles implements FileWriting {
   private final HadoopClient client;
   private final DirectoryLimit directories;
 
-  RenamedFiles(HadoopClient client, DirectoryLimit directories) {
+  private volatile @Nullable Path rootToCreate;
+
+  /**
+   * Creates the writing of one store.
+   *
+   * @param root a directory to create before the first file, or null. HDFS applies the umask only
+   *     to a directory that is created by itself. The missing parents of a file get the permissions
+   *     of the directory above them.
+   */
+  RenamedFiles(HadoopClient client, DirectoryLimit directories, @Nullable Path root) {
+    this.rootToCreate = root;
     this.client = client;
     this.directories = directories;
   }
@@ -42,6 +52,12 @@ final class RenamedFiles implements FileWriting {
 
   @Override
   public FSDataOutputStream create(Path file) throws IOException {
+    Path root = rootToCreate;
+    if (root != null) {
+      HadoopClient.Location directory = client.locate(root);
+      directory.files().mkdirs(directory.path());
+      rootToCreate = null;
+    }
     HadoopClient.Location at = client.locate(file);
     return create(at.files(), at.path(), at.files().getDefaultBlockSize(at.path()));
   }
