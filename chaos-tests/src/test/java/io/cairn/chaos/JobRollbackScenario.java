@@ -84,7 +84,11 @@ abstract class JobRollbackScenario extends SharedClusterScenario {
   }
 
   private void takeBackAVersionThatHasFailed() throws Exception {
-    String changed = upgrade("throws --set database=jdbc:postgresql://ada:s3cr3t@db/shop");
+    String flaw = "throws --set database=jdbc:postgresql://ada:s3cr3t@db/shop";
+    assertSays(
+        cairnLine(2, "job upgrade flawed " + jar + " --set flaw=" + flaw),
+        "argument 'database' has a secret written out");
+    String changed = upgrade(flaw + " --allow-plain-secrets");
     assertSays(changed, "jdbc:postgresql://");
     assertFalse(changed.contains("s3cr3t"), changed);
     job().client().changeSettings(Map.of("maxRestarts", 0L));

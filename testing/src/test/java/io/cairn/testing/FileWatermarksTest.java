@@ -100,7 +100,7 @@ class FileWatermarksTest {
   @Test
   void dailyFilesCloseTheirWindowsAsTheyAreRead() throws Exception {
     for (int day = 0; day < 30; day++) {
-      write("day-%02d".formatted(day), 40, day * 1_000, (day + 1) * 1_000);
+      write("day-%02d".formatted(day), 40, day * 1_000L, (day + 1) * 1_000L);
     }
     try (SteppedJob job = SteppedJob.start(counting(1))) {
       job.settle();

@@ -3,6 +3,7 @@ package io.cairn.process.security;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HostNamesTest {
-  private static final InetSocketAddress LOOPBACK = new InetSocketAddress("127.0.0.1", 7301);
+  private static final InetSocketAddress LOOPBACK =
+      new InetSocketAddress(InetAddress.getLoopbackAddress(), 7301);
   private final Authentication off = Authentication.off(new HostNames(List.of("Ops.Example")));
 
   @ParameterizedTest

@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A random life of one operator, on the shipped stores. The walk plays the job, the agents and the
@@ -39,7 +40,7 @@ final class StoreWalk implements AutoCloseable {
   private List<ModelTask> tasks = new ArrayList<>();
   private Model model = new Model();
   private Checkpoint completed;
-  private volatile long nanos;
+  private final AtomicLong nanos = new AtomicLong();
   private long lastId;
   private int attempt = 1;
 
@@ -50,7 +51,7 @@ final class StoreWalk implements AutoCloseable {
   StoreWalk(Path directory, long seed, Case.Counts reached) {
     this.dice = new Dice(seed);
     this.reached = reached;
-    this.setup = Setup.draw(dice, () -> nanos, background);
+    this.setup = Setup.draw(dice, nanos::get, background);
     this.large = setup.pacedFileBytes() == StateSettings.MIN_PACED_FILE_BYTES && dice.oneIn(4);
     dice.keysPerGroup = large ? 100 : dice.keysPerGroup;
     this.store = new ModelStore(64 << 10, dice.oneIn(3));
@@ -139,7 +140,7 @@ final class StoreWalk implements AutoCloseable {
       advance();
     }
     // After one long pause, a task keeps its changelog, and begins the next materialization.
-    nanos += TimeUnit.MILLISECONDS.toNanos(dice.oneIn(6) ? 10_000 : intervalMillis);
+    nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(dice.oneIn(6) ? 10_000 : intervalMillis));
     dice.now += dice.below(2);
     lastId += 1 + dice.below(4);
     tasks.forEach(task -> task.states.forEach(state -> state.beforeBarrier(model, lastId)));
