@@ -84,6 +84,8 @@ log:
 # Set this to true to listen beyond loopback without TLS or authentication. Everybody on that
 # network may then do everything.
 #  allowInsecure: false
+# Further names to which a server on loopback answers without authentication, such as a proxy's.
+#  hostNames: [ops.example]
 
 # How long the supervisor waits between SIGTERM and the kill. The agent uses that time to have its
 # tasks moved to other agents.

@@ -101,6 +101,8 @@ log:
 # Set this to true to listen beyond loopback without TLS or authentication. Everybody on that
 # network may then do everything.
 #  allowInsecure: false
+# Further names to which a server on loopback answers without authentication, such as a proxy's.
+#  hostNames: [ops.example]
 
 # With this section the coordinator writes the files tls.certificate and tls.key itself, and renews
 # them. It also issues the certificates of agents in Kubernetes; see docs/kubernetes.md.
