@@ -114,11 +114,25 @@ final class NewFiles {
         complete.add(seen);
       }
     }
+    warnOfLostLastLines(still.keySet());
     growing = still;
     List<FileSplit> added = take(complete, now);
     taken.listed(ids, added.size(), now);
     noteLast(there.isEmpty() ? "" : there.get(there.size() - 1).path(), now);
     return added;
+  }
+
+  private void warnOfLostLastLines(Set<String> stillThere) {
+    growing.forEach(
+        (path, before) -> {
+          if (before.onlyLastLine() && !stillThere.contains(path)) {
+            log.warn(
+                "{} is gone, and its last line was not read under that name because it has no line"
+                    + " break; put the file back, and use watch(Duration.ZERO) if files arrive"
+                    + " complete",
+                files.displayName(path));
+          }
+        });
   }
 
   private List<ForeignFile> withoutDirectories(List<ForeignFile> all) {

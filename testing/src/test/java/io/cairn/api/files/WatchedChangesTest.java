@@ -151,6 +151,18 @@ class WatchedChangesTest {
   }
 
   @Test
+  void aFileThatIsRemovedWhileItsLastLineWaitsIsNamedAndCanBePutBack() throws Exception {
+    Path file = write("a", "1\n2");
+    run.start(1).run(7);
+    Path away = Files.move(file, root.resolve("a"));
+    assertEquals(List.of("1"), run.run(20).read);
+    assertEquals(1, run.warned("a is gone, and its last line was not read"));
+
+    Files.move(away, file);
+    assertEquals(List.of("1", "2"), run.run(ELEVEN_MINUTES).read);
+  }
+
+  @Test
   void aFileThatIsRenamedWhileItsLastLineWaitsIsReadOnce() throws Exception {
     Path file = write("a", "1\n2");
     run.start(1).run(7);
