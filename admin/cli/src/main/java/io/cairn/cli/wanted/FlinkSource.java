@@ -118,7 +118,10 @@ public record FlinkSource(
         .subMap(SETTING, SETTING + Character.MAX_VALUE)
         .forEach((key, value) -> settings.put(key.substring(SETTING.length()), value));
     // These consents were given for an earlier upgrade.
-    settings.keySet().removeAll(List.of(DROPS_STATE, "cairn.allow-changed-state"));
+    settings
+        .keySet()
+        .removeAll(
+            List.of(DROPS_STATE, "cairn.allow-changed-state", "cairn.allow-lost-transactions"));
     boolean sql = program.toString().toLowerCase(Locale.ROOT).endsWith(".sql");
     return new FlinkSource(
         sql, stored.getOrDefault(CLASS, ""), arguments, settings, libraries, home, "");

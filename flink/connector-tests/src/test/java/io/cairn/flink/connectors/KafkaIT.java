@@ -4,22 +4,29 @@ import static org.apache.kafka.common.IsolationLevel.READ_COMMITTED;
 import static org.apache.kafka.common.IsolationLevel.READ_UNCOMMITTED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.flink.FlinkCluster;
+import io.cairn.flink.FlinkProgram;
 import io.cairn.flink.adapter.plan.Plan;
 import io.cairn.flink.connectors.RunningJob.Place;
+import io.cairn.local.LocalJobException;
+import io.cairn.local.LocalSavepoint;
+import io.cairn.local.RestartingJob;
 import io.cairn.localcluster.JobHandle;
 import io.cairn.servers.KafkaServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.serialization.SimpleStringSchema;
+import org.apache.flink.api.common.typeinfo.Types;
 import org.apache.flink.connector.base.DeliveryGuarantee;
 import org.apache.flink.connector.kafka.sink.KafkaRecordSerializationSchema;
 import org.apache.flink.connector.kafka.sink.KafkaSink;
@@ -113,6 +120,43 @@ class KafkaIT {
     }
   }
 
+  @Test
+  void aTransactionThatHasExpiredFailsTheJobUnlessItsLossIsAccepted(@TempDir Path directory)
+      throws Exception {
+    KafkaSink<String> sink = sink("expired", TransactionNamingStrategy.INCREMENTING, 8_000);
+    FlinkProgram program =
+        FlinkProgram.of(
+                flink -> {
+                  flink
+                      .fromSequence(0, Long.MAX_VALUE)
+                      .setParallelism(1)
+                      .filter(number -> number < 10)
+                      .map(String::valueOf, Types.STRING)
+                      .sinkTo(sink);
+                  flink.execute("expired");
+                })
+            .with("execution.checkpointing.interval", "1 h");
+    try (Topics topics = new Topics(broker.address())) {
+      topics.create("expired", 1);
+      Topics.Reader written = topics.reader("expired", READ_UNCOMMITTED);
+      LocalSavepoint saved;
+      try (RestartingJob job = RestartingJob.of(program.job(), Map.of()).start()) {
+        FlinkCluster.await(() -> "the output", () -> written.values().size() == 10);
+        saved = job.savepoint(directory.resolve("saved"));
+      }
+      FlinkCluster.await(() -> "the expiry", () -> topics.openTransactions().isEmpty());
+
+      try (RestartingJob job = RestartingJob.of(program.job(), Map.of()).from(saved).start()) {
+        String message = assertThrows(LocalJobException.class, job::awaitRunning).getMessage();
+        assertTrue(message.contains("refused to commit a transaction"), message);
+      }
+      FlinkProgram accepting = program.with("cairn.allow-lost-transactions", "true");
+      try (RestartingJob job = RestartingJob.of(accepting.job(), Map.of()).from(saved).start()) {
+        assertTrue(job.checkpoint() > 0);
+      }
+    }
+  }
+
   private void check(String in, Place place, TransactionNamingStrategy naming) throws Exception {
     String out = in + "-cairn";
     String outOfFlink = in + "-flink";
@@ -177,6 +221,22 @@ class KafkaIT {
     return program(in, out, naming, bounded, RunningSums::of);
   }
 
+  private static KafkaSink<String> sink(
+      String out, TransactionNamingStrategy naming, int timeoutMillis) {
+    return KafkaSink.<String>builder()
+        .setBootstrapServers(broker.address())
+        .setRecordSerializer(
+            KafkaRecordSerializationSchema.builder()
+                .setTopic(out)
+                .setValueSerializationSchema(new SimpleStringSchema())
+                .build())
+        .setDeliveryGuarantee(DeliveryGuarantee.EXACTLY_ONCE)
+        .setTransactionalIdPrefix(out)
+        .setTransactionNamingStrategy(naming)
+        .setProperty("transaction.timeout.ms", Integer.toString(timeoutMillis))
+        .build();
+  }
+
   /** The name of the output topic is also the consumer group and the transactional id prefix. */
   private static Program program(
       String in,
@@ -196,20 +256,8 @@ class KafkaIT {
     } else {
       source.setProperty("partition.discovery.interval.ms", "500");
     }
-    KafkaSink<String> sink =
-        KafkaSink.<String>builder()
-            .setBootstrapServers(broker.address())
-            .setRecordSerializer(
-                KafkaRecordSerializationSchema.builder()
-                    .setTopic(out)
-                    .setValueSerializationSchema(new SimpleStringSchema())
-                    .build())
-            .setDeliveryGuarantee(DeliveryGuarantee.EXACTLY_ONCE)
-            .setTransactionalIdPrefix(out)
-            .setTransactionNamingStrategy(naming)
-            // The sink's default of one hour exceeds the most that a broker allows by default.
-            .setProperty("transaction.timeout.ms", "900000")
-            .build();
+    // The sink's default of one hour exceeds the most that a broker allows by default.
+    KafkaSink<String> sink = sink(out, naming, 900_000);
     return new Program(
         flink -> {
           steps

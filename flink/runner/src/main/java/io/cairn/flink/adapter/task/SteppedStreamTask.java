@@ -194,6 +194,8 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
       mailbox.calls().watch(operator.getStreamOperator());
       endpoints.watch(operator.getStreamOperator());
       keyedState.watch(operator.getStreamOperator());
+      DroppedCommits.watch(
+          operator.getStreamOperator(), environment.getJobConfiguration(), () -> !isRunning());
     }
     if (mainOperator instanceof SourceOperator<?, ?> source) {
       source.initReader();
