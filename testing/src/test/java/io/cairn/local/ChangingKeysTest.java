@@ -74,14 +74,16 @@ class ChangingKeysTest {
   }
 
   @Test
-  void anotherJobMayContinueWithOtherKeys(@TempDir Path directory) throws Exception {
+  void anotherJobWithOtherKeysIsRefused(@TempDir Path directory) throws Exception {
     LocalSavepoint saved;
     try (RestartingJob job = RestartingJob.of(dependingOnProcess(), Map.of()).start()) {
       saved = job.stopWithSavepoint(directory.resolve("saved"));
     }
     process.incrementAndGet();
     try (RestartingJob job = RestartingJob.of(dependingOnProcess(), Map.of()).from(saved).start()) {
-      assertSurvivesRestart(job);
+      String message = assertThrows(LocalJobException.class, job::awaitRunning).getMessage();
+      assertTrue(message.contains("the key function gives other keys than when"), message);
+      assertTrue(message.contains("/cairn.keys"), message);
     }
   }
 

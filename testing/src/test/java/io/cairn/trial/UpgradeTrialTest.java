@@ -164,7 +164,7 @@ class UpgradeTrialTest {
                     .keyBy(number -> 100 + number % TrialJobs.KEYS, Long.class)
                     .process("sums", 2, runningSums(), String.class));
 
-    assertFails(upgradeTo(shifted), "the check has said: sums: its key function gives other keys");
+    assertFails(upgradeTo(shifted), "the key function gives other keys");
   }
 
   @Test

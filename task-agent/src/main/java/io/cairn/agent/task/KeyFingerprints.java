@@ -9,6 +9,7 @@ import io.cairn.encoding.bytes.ByteReader;
 import io.cairn.encoding.bytes.ByteWriter;
 import io.cairn.statereader.values.MadeUpValues;
 import io.cairn.storage.entries.OperatorStateNames;
+import io.cairn.storage.state.IncompatibleStateException;
 import io.cairn.storage.state.OperatorStateStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -52,6 +53,9 @@ public final class KeyFingerprints {
           + " state; if the function has not changed, it may use hashCode() of an enum or of an"
           + " object with one, which differs between processes";
 
+  /** Follows an operator's id among the dropped states to accept that its keys have changed. */
+  private static final String CONSENT = "/cairn.keys";
+
   private KeyFingerprints() {}
 
   /**
@@ -59,6 +63,7 @@ public final class KeyFingerprints {
    * Call it when the operator has been opened.
    *
    * @return a finding if the keys differ, and that may be intended
+   * @throws IncompatibleStateException if new code gives other keys without the user's consent
    * @throws IllegalStateException if the same code gives other keys for records with an enum
    */
   public static Optional<CheckFinding> check(TaskIdentity task, StoreContext context) {
@@ -88,9 +93,16 @@ public final class KeyFingerprints {
     if (now.stream().noneMatch(one -> stored.stream().anyMatch(old -> differ(one, old)))) {
       return Optional.empty();
     }
-    if (task.spec().inherited().checked()
-        || task.spec().restoredCheckpoint() == 0
-        || !readsEnums(task)) {
+    InheritedStates inherited = task.spec().inherited();
+    String operator = task.node().id();
+    if (inherited.checked() && !inherited.dropped().contains(operator + CONSENT)) {
+      throw new IncompatibleStateException(
+          ("the key function gives other keys than when the state was written, so that state would"
+                  + " not be found; keep the keys, start without the state with --drop-state %s,"
+                  + " or keep it under its old keys with --drop-state %s")
+              .formatted(operator, operator + CONSENT));
+    }
+    if (inherited.checked() || task.spec().restoredCheckpoint() == 0 || !readsEnums(task)) {
       return Optional.of(CheckFinding.notChecked(WARNING));
     }
     throw new IllegalStateException(

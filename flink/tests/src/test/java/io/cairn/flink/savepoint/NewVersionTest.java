@@ -68,6 +68,24 @@ final class NewVersionTest {
     assertRefusedUnlessAllowed(before, after);
   }
 
+  @Test
+  void anotherKeyFunctionIsRefusedUnlessTheChangeIsAccepted() throws Exception {
+    Trip.Steps before = numbers -> sums(numbers).uid("sums");
+    Trip.Steps after =
+        numbers ->
+            numbers
+                .keyBy(number -> number % 5, Types.LONG)
+                .process(new Counting(), Types.STRING)
+                .uid("sums");
+    LocalSavepoint saved = stoppedOnCairn(before);
+    Trip.Leg changed = trip.leg(3, END).with(after);
+
+    assertRefused(changed, saved, "its key function gives other results");
+    try (OnCairn cairn = OnCairn.start(changed.with("cairn.allow-changed-state", "true"), saved)) {
+      assertEquals(onFlink(before, after), cairn.finish());
+    }
+  }
+
   private void assertRefusedUnlessAllowed(Trip.Steps before, Trip.Steps after) throws Exception {
     LocalSavepoint saved = stoppedOnCairn(before);
     Trip.Leg changed = trip.leg(3, END).with(after);

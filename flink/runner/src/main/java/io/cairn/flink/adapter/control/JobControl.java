@@ -167,6 +167,9 @@ final class JobControl {
     List<byte[]> stored = slot.restored();
     hasState = !stored.isEmpty() && stored.get(0).length > 0;
     if (hasState) {
+      if (context.restoredJob().isPresent() && !layout.get().isEmpty()) {
+        RestoreCheck.requireSameMeanings(StoredLayout.decode(layout.get().get(0)), plan, context);
+      }
       return Optional.of(
           RestoreCheck.adopt(ControlState.decode(stored.get(0)), plan, context, loader));
     }

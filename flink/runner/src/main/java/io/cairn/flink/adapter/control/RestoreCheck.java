@@ -86,6 +86,12 @@ final class RestoreCheck {
         coordinators);
   }
 
+  /** Repeats that part of the {@link UpgradeCheck} for a start that had no such check. */
+  static void requireSameMeanings(StoredLayout stored, Plan plan, BareContext context) {
+    StateClaims claims = new StateClaims(plan, stored.control().chains(), context.droppedStates());
+    claims.all().forEach(claim -> stored.requireSameMeaning(plan, claims, claim));
+  }
+
   /**
    * Searches a chain that a rollback removes for unfinished work, because no subtask restores it.
    */

@@ -189,19 +189,7 @@ final class UpgradeCheck {
     }
     String now = plan.description(claim.now());
     String before = layout.descriptions().getOrDefault(claim.old().id(), now);
-    if (SqlLines.differ(before, now)
-        && !Boolean.parseBoolean(plan.jobConfiguration().getString(SqlLines.ALLOW, "false"))) {
-      throw new JobDefinitionException(
-          ("%s would read its state with another meaning: %s -> %s; begin without that state with"
-                  + " --drop-state %s/%s, or keep it with Flink's setting %s=true")
-              .formatted(
-                  name,
-                  before,
-                  now,
-                  Plan.CONTROL_ID,
-                  claim.old().id().toHexString(),
-                  SqlLines.ALLOW));
-    }
+    layout.requireSameMeaning(plan, claims, claim);
     if (!before.equals(now) && !now.equals(claim.now().name())) {
       check.report(
           CheckFinding.notChecked(

@@ -37,6 +37,10 @@ final class GraphTraits {
           .forEach(
               (id, node) -> {
                 settings.setString(Plan.DESCRIPTION + id.toHexString(), describe(node));
+                String meaning = Meanings.of(node, describe(node));
+                if (!meaning.isEmpty()) {
+                  settings.setString(Plan.MEANING + id.toHexString(), meaning);
+                }
                 if (Sinks.writesAtOnce(node)) {
                   settings.setString(Plan.WRITES_AT_ONCE + id.toHexString(), "true");
                 } else if (Sinks.continuesFiles(node)) {

@@ -84,6 +84,9 @@ public record Plan(
   /** The beginning of the keys in the job's settings that have the description of an operator. */
   static final String DESCRIPTION = "cairn-runner.description.";
 
+  /** The prefix of the settings with the {@link Meanings} of operators, followed by their ids. */
+  static final String MEANING = "cairn-runner.meaning.";
+
   /**
    * A savepoint that Flink has written.
    *
@@ -204,6 +207,11 @@ public record Plan(
   /** Returns Flink's description of an operator. For SQL, that is its line in the query's plan. */
   public String description(ChainedOperator operator) {
     return jobConfiguration.getString(DESCRIPTION + operator.id().toHexString(), operator.name());
+  }
+
+  /** Returns what an operator's keyed state {@linkplain Meanings means}. */
+  public String meaning(ChainedOperator operator) {
+    return jobConfiguration.getString(MEANING + operator.id().toHexString(), "");
   }
 
   /** Returns a new instance of the job's execution config. */
