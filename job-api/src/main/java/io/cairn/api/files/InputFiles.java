@@ -82,6 +82,14 @@ record InputFiles(URI given, BlobStore store, String single, List<BlobInfo> file
             .anyMatch(
                 one -> one.directory() && one.name().equals(TransactionalFileSink.COMMITTED))) {
       seen = store.listForeign(TransactionalFileSink.COMMITTED);
+      for (ForeignFile one : seen) {
+        if (one.directory() && !UnfinishedFiles.isHidden(one.name())) {
+          throw new IOException(
+              ("%s has the partition '%s', and subdirectories are not read; watch one partition,"
+                      + " or write the files without partitionBy")
+                  .formatted(given, one.name()));
+        }
+      }
     }
     List<ForeignFile> complete =
         seen.stream()

@@ -11,6 +11,13 @@ final class LastLine {
   private LastLine() {}
 
   /**
+   * Such a line while it waits.
+   *
+   * @param content the {@link Fingerprint} of the file with this line
+   */
+  record Waiting(FileSplit split, long content) {}
+
+  /**
    * Returns the offset at which the whole records of a split end. That is the split's own end,
    * unless the file is plain text and its last line has no line break.
    */

@@ -64,9 +64,9 @@ final class NewFiles {
   /**
    * A file that has been unchanged since some time.
    *
-   * @param onlyLastLine whether all that is left is a last line without a line break
+   * @param lastLine all that is left to read, if that is a last line without a line break
    */
-  private record Growing(ForeignFile file, long sinceNanos, boolean onlyLastLine) {
+  private record Growing(ForeignFile file, long sinceNanos, Optional<LastLine.Waiting> lastLine) {
     boolean hasRested(Duration time, long now) {
       return Duration.ofNanos(now - sinceNanos).compareTo(time) >= 0;
     }
@@ -106,33 +106,46 @@ final class NewFiles {
         continue;
       }
       Growing seen = growing.get(file.path());
-      seen = seen == null || !seen.file().equals(file) ? new Growing(file, now, false) : seen;
+      seen =
+          seen == null || !seen.file().equals(file)
+              ? new Growing(file, now, Optional.empty())
+              : seen;
       still.put(file.path(), seen);
       if (!file.open()
-          && seen.hasRested(seen.onlyLastLine() ? watch.lastLineSettled() : watch.settled(), now)
+          && seen.hasRested(
+              seen.lastLine().isPresent() ? watch.lastLineSettled() : watch.settled(), now)
           && !unread.contains(file.path())) {
         complete.add(seen);
       }
     }
-    warnOfLostLastLines(still.keySet());
+    List<FileSplit> gone = goneLastLines(there, ids);
     growing = still;
     List<FileSplit> added = take(complete, now);
+    added.addAll(gone);
     taken.listed(ids, added.size(), now);
     noteLast(there.isEmpty() ? "" : there.get(there.size() - 1).path(), now);
     return added;
   }
 
-  private void warnOfLostLastLines(Set<String> stillThere) {
-    growing.forEach(
-        (path, before) -> {
-          if (before.onlyLastLine() && !stillThere.contains(path)) {
-            log.warn(
-                "{} is gone, and its last line was not read under that name because it has no line"
-                    + " break; put the file back, and use watch(Duration.ZERO) if files arrive"
-                    + " complete",
-                files.displayName(path));
-          }
-        });
+  /**
+   * Returns the last lines whose files have been removed. Nobody can tell whether such a line was
+   * complete, so it is treated like any other part of a file that is gone before it was read.
+   */
+  private List<FileSplit> goneLastLines(List<ForeignFile> there, Set<Long> ids) {
+    List<FileSplit> gone = new ArrayList<>();
+    for (Growing before : growing.values()) {
+      String path = before.file().path();
+      long id = SeenFile.idOf(path);
+      if (before.lastLine().isPresent()
+          && !ids.contains(id)
+          && there.stream()
+              .noneMatch(file -> formerNames.of(file.path()).equals(Optional.of(path)))) {
+        LastLine.Waiting line = before.lastLine().get();
+        taken.put(id, before.file().length(), before.file().modifiedMicros(), line.content());
+        gone.add(line.split());
+      }
+    }
+    return gone;
   }
 
   private List<ForeignFile> withoutDirectories(List<ForeignFile> all) {
@@ -194,7 +207,11 @@ final class NewFiles {
             taken.put(id, end, file.modifiedMicros(), Fingerprint.ofContent(bytes, end));
             whole = Optional.of(FileSplit.whole(file.path(), end).tail(unread.from()));
           }
-          growing.put(file.path(), new Growing(file, one.sinceNanos(), true));
+          var line =
+              new LastLine.Waiting(
+                  FileSplit.whole(file.path(), file.length()).tail(end),
+                  Fingerprint.ofContent(bytes, file.length()));
+          growing.put(file.path(), new Growing(file, one.sinceNanos(), Optional.of(line)));
           return whole;
         }
       } catch (AccessDeniedException | IllegalArgumentException e) {

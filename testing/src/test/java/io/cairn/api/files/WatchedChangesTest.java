@@ -2,6 +2,7 @@ package io.cairn.api.files;
 
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.api.Serializers;
@@ -151,15 +152,14 @@ class WatchedChangesTest {
   }
 
   @Test
-  void aFileThatIsRemovedWhileItsLastLineWaitsIsNamedAndCanBePutBack() throws Exception {
+  void aFileThatIsRemovedWhileItsLastLineWaitsFailsTheTask() throws Exception {
     Path file = write("a", "1\n2");
     run.start(1).run(7);
-    Path away = Files.move(file, root.resolve("a"));
-    assertEquals(List.of("1"), run.run(20).read);
-    assertEquals(1, run.warned("a is gone, and its last line was not read"));
+    Files.delete(file);
 
-    Files.move(away, file);
-    assertEquals(List.of("1", "2"), run.run(ELEVEN_MINUTES).read);
+    Exception failure = assertThrows(Exception.class, () -> run.run(20));
+    assertTrue(failure.getMessage().contains("a is gone"), failure.getMessage());
+    assertEquals(List.of("1"), run.read);
   }
 
   @Test
