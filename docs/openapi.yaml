@@ -2486,6 +2486,7 @@ components:
         who: {type: string}
         jobId: {$ref: "#/components/schemas/Id"}
         neededBy: {type: array, items: {type: string}, description: "The job names that cannot continue exactly from any other state. Absent if there are none"}
+        awaitsCheckpoint: {type: boolean, description: "Whether the job needs the savepoint for a restart until a newer checkpoint has completed. Absent if false"}
     SettingsAnswer:
       type: object
       required: [job, checkpointing, settings, submitted, history]

@@ -114,5 +114,8 @@ public final class SinceLevel {
   /** Frequent checkpoints may append their snapshots and their metadata to open files. */
   public static final int OPEN_FILES = 15;
 
+  /** A checkpoint records whether some of its files lack replicas. */
+  public static final int COUNTED_REPLICAS = 16;
+
   private SinceLevel() {}
 }

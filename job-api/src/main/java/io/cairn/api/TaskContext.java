@@ -42,6 +42,20 @@ public interface TaskContext {
     return "";
   }
 
+  /** A sink's search for output that a job of the same name has committed in another cluster. */
+  @Internal
+  interface EarlierOutput {
+    /** Returns a description of that output, if there is any. */
+    Optional<String> find() throws IOException;
+  }
+
+  /**
+   * Fails the job if it would repeat such output. The search is made only if the job starts without
+   * state although its user has not asked for that.
+   */
+  @Internal
+  default void requireNoEarlierOutput(EarlierOutput search) throws IOException {}
+
   /**
    * Returns the number of this attempt to run the job. It grows with each restart, so it can make
    * file names unique.

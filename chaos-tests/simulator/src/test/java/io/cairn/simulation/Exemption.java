@@ -13,9 +13,6 @@ enum Exemption {
   REPEATED_OUTPUT(
       "A user has returned to a cut, or has accepted an older state. Each sink may then go back"
           + " once, and must leave no gap."),
-  ROLLED_BACK_SAVEPOINT(
-      "A user has accepted an older state, which is a savepoint whose output a restart has rolled"
-          + " back. A real sink fails the job there, but the simulated one repeats the output."),
   UNDELIVERED_OUTPUT(
       "A user has dropped a sink, which has had its time to commit the cut. Only that output may be"
           + " lost."),

@@ -81,10 +81,6 @@ final class NameCheck {
   }
 
   /** Returns whether a job began from an older state that a user has accepted. */
-  boolean beganFromOlder(long job) {
-    return olderBegins.getOrDefault(historyOf(job), Set.of()).contains(beginOf(job));
-  }
-
   void observe(Event event, Outcome outcome, ClusterState before, ClusterState after) {
     if (outcome instanceof Outcome.Rejected rejected) {
       count(rejected);

@@ -95,10 +95,7 @@ final class Outputs {
     }
     world.count("sink commits");
     Violation.unless(
-        !rolledBack.contains(transaction)
-            || world.exempt(
-                Exemption.ROLLED_BACK_SAVEPOINT,
-                names.beganFromOlder(job) && output.checkpoint() <= names.beginOf(job)),
+        !rolledBack.contains(transaction),
         "job %d commits %s, which a restart has rolled back",
         job,
         output);

@@ -62,16 +62,16 @@ class PlantedCommandBugsTest {
   }
 
   @Test
-  void aNameThatContinuesFromASavepointAfterWhichItsJobHasRestarted() throws Exception {
+  void aRestartThatRollsBackTheOutputOfASavepoint() throws Exception {
     planted.mustBeFound(
         Walk.COMMANDS,
-        "which a restart has rolled back",
+        "is the newest",
         Map.of(
-            RULES + "restores.NameHistory",
+            RULES + "NewerSavepoints",
             MemberSubstitution.relaxed()
-                .method(named("equals"))
-                .replaceWith(Wrong.class.getMethod("same", Object.class, Object.class))
-                .on(named("continuesExactly"))));
+                .method(named("isAhead"))
+                .stub()
+                .on(named("beforeRestart"))));
   }
 
   @Test

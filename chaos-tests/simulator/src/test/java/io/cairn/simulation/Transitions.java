@@ -16,6 +16,7 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.PreviousVersion;
+import io.cairn.coordinator.state.model.RequestContext;
 import io.cairn.coordinator.state.model.Upgrade;
 import io.cairn.coordinator.state.value.JobId;
 import java.util.HashMap;
@@ -150,6 +151,9 @@ final class Transitions {
         watcher.accept(job, checkpoint);
       }
     }
+    if (old != null && old.status().hasLiveAttempt() && hasFailedOrRestarts(job)) {
+      goForward(old);
+    }
     if (event instanceof VersionEvent.ReturnToCut back && Rollbacks.isWithoutProbation(old, job)) {
       newestCompleted.put(
           job.id().value(), old.versions().history().version(back.version()).cut().value());
@@ -164,6 +168,26 @@ final class Transitions {
     }
     PolicyMoves.observe(world, old, job, from);
     stored.condemned(job);
+  }
+
+  private static boolean hasFailedOrRestarts(JobState job) {
+    return !job.status().hasLiveAttempt()
+        && job.status() != JobStatus.CANCELLED
+        && job.status() != JobStatus.FINISHED;
+  }
+
+  /** The next attempt must restore a savepoint that is newer than the job's checkpoints. */
+  private void goForward(JobState job) {
+    long id = job.id().value();
+    for (CheckpointState savepoint : job.completed()) {
+      if (RequestContext.of(savepoint).servesRestarts()
+          && savepoint.attempt().equals(job.attemptNumber())
+          && savepoint.id().value() > newestCompleted(id)) {
+        world.count("job restarts from a savepoint");
+        newestCompleted.put(id, savepoint.id().value());
+        highestCompleted.put(id, savepoint.id().value());
+      }
+    }
   }
 
   /** A cut with a hole could only keep the job waiting. */

@@ -2,6 +2,7 @@ package io.cairn.api.files;
 
 import io.cairn.api.TaskContext;
 import io.cairn.api.files.TaskMarks.Mark;
+import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -73,6 +74,21 @@ final class CommitMarks {
       create(store, new Placed(taskOf(owner), label).path());
     }
     labelled = true;
+  }
+
+  /** Describes the output that a job of this name has committed here in another cluster, if any. */
+  Optional<String> ofOtherCluster() throws IOException {
+    for (BlobInfo task : store.list(DIRECTORY)) {
+      if (task.directory()
+          && !task.name().startsWith(owner.cluster() + ".")
+          && task.name().matches("[0-9a-f]{8}\\..*")
+          && stored(task.path()).hasOutputOf(label.name())) {
+        return Optional.of(
+            "%s has output of a job of this name, from the cluster whose id begins with %s"
+                .formatted(directory, task.name().substring(0, task.name().indexOf('.'))));
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns the path of a file in {@code pending/}, given its path below {@code committed/}. */

@@ -104,6 +104,16 @@ record TaskMarks(List<Mark> all) {
     return labelsOf(job).findAny().isPresent();
   }
 
+  /** Returns whether a job whose name has this hash has begun a commit. */
+  boolean hasOutputOf(String name) {
+    return all.stream()
+        .filter(mark -> mark.kind() != Kind.LABEL)
+        .anyMatch(
+            mark ->
+                mark.name().equals(name)
+                    || labelsOf(mark.job()).anyMatch(label -> label.name().equals(name)));
+  }
+
   private Stream<Mark> labelsOf(long job) {
     return all.stream().filter(mark -> mark.kind() == Kind.LABEL && mark.job() == job);
   }

@@ -188,6 +188,9 @@ public final class TransactionalFileSink<T>
     standsFor = context::standsFor;
     store = context.openBlobStore(directory);
     marks = new CommitMarks(store, directory.toString(), context);
+    if (context.instance() == 0) {
+      context.requireNoEarlierOutput(marks::ofOtherCluster);
+    }
     try {
       OperatorState<String> directories =
           context.operatorState(

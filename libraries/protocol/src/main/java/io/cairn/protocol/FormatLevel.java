@@ -21,7 +21,7 @@ public final class FormatLevel {
    * The newest level that this release knows. docs/internals/formats.md says what each level has
    * added.
    */
-  public static final int NEWEST = 15;
+  public static final int NEWEST = 16;
 
   private FormatLevel() {}
 

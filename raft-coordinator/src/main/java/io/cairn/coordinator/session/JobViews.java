@@ -38,6 +38,7 @@ final class JobViews {
             .setJobId(job.id().value())
             .setAttempt(ended ? 0 : job.attemptNumber().value())
             .setEnded(ended)
+            .setFormatLevel(formatLevel)
             .setSettledCheckpoint(job.settled().value())
             .setCompletedCheckpoint(job.continuesFrom().value())
             .setDraining(job.draining() || hasStopped(job))

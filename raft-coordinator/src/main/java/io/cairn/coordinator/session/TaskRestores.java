@@ -83,6 +83,7 @@ final class TaskRestores {
     }
     deploy.setRestoreCheckpoint(from.value());
     if (from.isNone()) {
+      deploy.setBeginsName(job.savepoints().beginsName());
       return true;
     }
     CheckpointState cut = job.checkpoint(from);

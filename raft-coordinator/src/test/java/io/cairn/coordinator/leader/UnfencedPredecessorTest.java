@@ -8,7 +8,10 @@ import io.cairn.coordinator.leader.agents.AgentLiveness;
 import io.cairn.coordinator.leader.agents.UnfencedAttempt;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.Samples;
+import io.cairn.coordinator.state.event.AgentEvent;
+import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.model.UnfencedJobs;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Incarnation;
 import io.cairn.coordinator.state.value.TaskPhase;
@@ -73,6 +76,22 @@ final class UnfencedPredecessorTest {
     assertEquals(List.of(usual), liveness.unpaused(agent, process));
     liveness.provedDead(agent, process);
     assertEquals(List.of(), liveness.unpaused(agent, process));
+  }
+
+  @Test
+  void theLogLearnsOnceWhichJobsWriteWithoutFencingOnAnAgent() {
+    Scenario s = Scenario.running();
+    s.unfenced("a1", region(s, 0));
+    Event seen =
+        new AgentEvent.UnfencedSinksSeen(
+            new AgentId("a1"),
+            new Incarnation(1),
+            new UnfencedJobs(List.of(s.job().spec().name()), 30_000));
+    assertTrue(s.proposals().contains(seen));
+
+    s.apply(seen);
+    s.unfenced("a1");
+    assertTrue(s.proposals().stream().noneMatch(AgentEvent.UnfencedSinksSeen.class::isInstance));
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.cairn.coordinator.leader.agents.AgentLiveness;
 import io.cairn.coordinator.replication.election.LeaderWatch.ProbeResult;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.AgentStatus;
+import io.cairn.coordinator.state.model.UnfencedJobs;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Incarnation;
 import java.util.ArrayDeque;
@@ -35,7 +36,8 @@ final class AgentDeathsTest {
           "",
           false,
           List.of(),
-          "");
+          "",
+          UnfencedJobs.NONE);
 
   private final Queue<Consumer<ProbeResult>> probes = new ArrayDeque<>();
   private final AgentLiveness liveness = new AgentLiveness(() -> 0);

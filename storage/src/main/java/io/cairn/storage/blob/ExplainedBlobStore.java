@@ -11,7 +11,7 @@ import java.util.Optional;
  * Wraps a remote store, so that the message of a failure begins with its {@link StoreTrouble}. This
  * class is thread-safe.
  */
-final class ExplainedBlobStore implements AppendingStore {
+final class ExplainedBlobStore implements AppendingStore, ReplicatingStore {
 
   private final BlobStore store;
   private final Troubles troubles;
@@ -67,6 +67,11 @@ final class ExplainedBlobStore implements AppendingStore {
   @Override
   public BlobOutput create(String path) throws IOException {
     return new Output(ask(() -> store.create(path)));
+  }
+
+  @Override
+  public boolean lacksReplicas(String path) {
+    return ReplicatingStore.lacksReplicas(store, path);
   }
 
   @Override

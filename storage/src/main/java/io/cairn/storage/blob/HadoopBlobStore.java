@@ -40,7 +40,7 @@ import org.apache.hadoop.util.functional.FutureIO;
  * <p>When a NameNode dies, all writes in progress fail. The callers then have to write those files
  * again under new paths.
  */
-final class HadoopBlobStore implements AppendingStore {
+final class HadoopBlobStore implements AppendingStore, ReplicatingStore {
 
   /**
    * The size of an HDFS packet. This is four times Hadoop's default, so that fewer packets are
@@ -195,6 +195,11 @@ final class HadoopBlobStore implements AppendingStore {
     } catch (IOException e) {
       throw HadoopFailures.translated(e, path, path);
     }
+  }
+
+  @Override
+  public boolean lacksReplicas(String path) {
+    return watch.lacksReplicas(resolve(path));
   }
 
   @Override

@@ -65,6 +65,7 @@ final class HdfsWatch implements AutoCloseable {
   private final Map<Long, PipelineListener> files;
   private final BadDataNodes bad = BadDataNodes.OF_PROCESS;
   private final Replication replication = new Replication();
+  private final UnderReplicatedFiles underReplicated = new UnderReplicatedFiles();
   private final DirectoryLimit directories;
   private final DataNodeProbes probes;
 
@@ -122,6 +123,10 @@ final class HdfsWatch implements AutoCloseable {
     return directories;
   }
 
+  boolean lacksReplicas(Path file) {
+    return underReplicated.contains(file);
+  }
+
   /** A file that is being watched, with the action that ends the watching. */
   record Watched(HdfsWrite write, Runnable end) {}
 
@@ -146,11 +151,13 @@ final class HdfsWatch implements AutoCloseable {
             dataUnits,
             () -> HdfsInternals.dropFromPipeline(stream, bad::contains));
     files.put(stream.getFileId(), write);
+    underReplicated.opened(file, write);
     start();
     return new Watched(
         write,
         () -> {
           files.remove(stream.getFileId());
+          underReplicated.closed(file, write);
           note(write.suspects(0));
         });
   }
@@ -185,6 +192,10 @@ final class HdfsWatch implements AutoCloseable {
       test(() -> compare(pipeline.nodes(), pipeline.stalled()));
     } else {
       bad.claimRetest(fileSystem.getUri()).ifPresent(last -> test(() -> probes.retest(last)));
+    }
+    List<Path> due = testing ? List.of() : underReplicated.due();
+    if (!due.isEmpty()) {
+      test(() -> underReplicated.look(fileSystem, due));
     }
   }
 

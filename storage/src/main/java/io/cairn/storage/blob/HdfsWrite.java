@@ -44,6 +44,7 @@ final class HdfsWrite implements PipelineListener {
   private int replicas;
 
   private boolean hadSingleBlock;
+  private boolean hadShortPipeline;
 
   /** Whether the present block was given to bad DataNodes, for lack of others. */
   private boolean lastResort;
@@ -123,6 +124,7 @@ final class HdfsWrite implements PipelineListener {
 
   private synchronized void begin(LocatedBlock block, boolean acceptsOne, boolean sparesOthers) {
     hadSingleBlock |= replicas == 1;
+    hadShortPipeline |= isShort();
     singleIsWanted |= acceptsOne;
     blockId = block.getBlock().getBlockId();
     pipeline = List.of(block.getLocations());
@@ -182,6 +184,15 @@ final class HdfsWrite implements PipelineListener {
     } else if (!singleIsWanted) {
       replication.single(avoidable);
     }
+  }
+
+  /** Returns whether a block of the file is on fewer DataNodes than the client has asked for. */
+  synchronized boolean lacksReplicas() {
+    return (hadShortPipeline || isShort()) && !singleIsWanted;
+  }
+
+  private boolean isShort() {
+    return dataUnits == 1 && replicas > 0 && replicas < wanted;
   }
 
   /** Notes whether the writer is inside a call of Hadoop's stream. */

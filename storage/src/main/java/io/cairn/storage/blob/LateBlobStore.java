@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * throws an exception if opening still fails. A process can therefore start before the store's host
  * name resolves or its Kerberos login works. This class is thread-safe.
  */
-final class LateBlobStore implements AppendingStore {
+final class LateBlobStore implements AppendingStore, ReplicatingStore {
 
   /** Tries to open the real store. */
   interface Opening {
@@ -45,6 +45,12 @@ final class LateBlobStore implements AppendingStore {
   @Override
   public BlobOutput create(String path) throws IOException {
     return opened().create(path);
+  }
+
+  @Override
+  public boolean lacksReplicas(String path) {
+    BlobStore store = opened;
+    return store != null && ReplicatingStore.lacksReplicas(store, path);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.cairn.storage.snapshot;
 
 import io.cairn.storage.blob.BlobStore;
+import io.cairn.storage.blob.ReplicatingStore;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,7 @@ public final class SegmentUploader implements AutoCloseable {
    */
   public static final long MAX_GROUP_BYTES = 32L << 20;
 
+  private final BlobStore store;
   private final UploadQueue queue;
   private final UploadWorkers workers;
 
@@ -42,8 +44,18 @@ public final class SegmentUploader implements AutoCloseable {
    * Creates an uploader for the given store. It uploads nothing before {@link #start} is called.
    */
   public SegmentUploader(BlobStore store, UploadSettings settings) {
+    this.store = store;
     this.queue = new UploadQueue(settings.workers());
     this.workers = new UploadWorkers(store, settings, queue);
+  }
+
+  /**
+   * Returns how many segments of a snapshot below this root have fewer replicas than they should.
+   */
+  public long underReplicated(String root, StoredSnapshot snapshot) {
+    return snapshot.segments().stream()
+        .filter(segment -> ReplicatingStore.lacksReplicas(store, root + "/" + segment))
+        .count();
   }
 
   AppendedSegments appended() {

@@ -130,7 +130,8 @@ final class AttemptPreparation {
             deploy.getRescaleOnTrial()),
         FormatLevel.told(deploy.getFormatLevel()),
         badRecordPolicies(),
-        deploy.getSpec().getName());
+        deploy.getSpec().getName(),
+        deploy.getBeginsName());
   }
 
   /** A job from another store has the code that wrote its checkpoint, and needs only its own. */

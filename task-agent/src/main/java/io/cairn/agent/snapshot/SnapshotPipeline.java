@@ -3,6 +3,7 @@ package io.cairn.agent.snapshot;
 import io.cairn.agent.JobAttempts;
 import io.cairn.agent.OneLine;
 import io.cairn.agent.runtime.TaskSnapshot;
+import io.cairn.api.SinceLevel;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.protocol.v1.CheckpointKind;
@@ -455,6 +456,8 @@ public final class SnapshotPipeline {
       bases.put(id.jobId(), id.task(), id.checkpointId(), stored);
     }
     reports.uploaded(id, stored.uploadedBytes(), took);
+    JobView view = views.get(id.jobId());
+    boolean counts = view != null && view.getFormatLevel() >= SinceLevel.COUNTED_REPLICAS;
     SnapshotStats stats =
         SnapshotStats.newBuilder()
             .setAlignMillis(upload.snapshot.alignMillis())
@@ -464,6 +467,7 @@ public final class SnapshotPipeline {
             .setUploadMillis(took.toMillis())
             .setUploadedBytes(stored.uploadedBytes())
             .setCostMicros(upload.snapshot.cost().micros(uploader.nanosFor(stored.uploadedBytes())))
+            .setUnderReplicatedFiles(counts ? uploader.underReplicated(upload.root, stored) : 0)
             .build();
     reports.complete(ack(id, SnapshotHandles.toWire(stored), stats));
   }

@@ -26,6 +26,8 @@ import java.util.Map;
  * @param badRecords the bad-record policies that a user has set, by operator id; they override the
  *     policies in the job's code
  * @param jobName the name of the job, or empty outside a cluster
+ * @param beginsName whether the job starts without state only because the cluster knows no output
+ *     of its name
  */
 public record AttemptSpec(
     String clusterId,
@@ -40,7 +42,40 @@ public record AttemptSpec(
     InheritedStates inherited,
     int formatLevel,
     Map<String, BadRecordPolicy> badRecords,
-    String jobName) {
+    String jobName,
+    boolean beginsName) {
+
+  /** Describes an attempt that has state, or whose user has asked for a start without state. */
+  public AttemptSpec(
+      String clusterId,
+      long jobId,
+      long attempt,
+      JobDefinition definition,
+      JobArguments arguments,
+      long restoredCheckpoint,
+      boolean leavesTransactions,
+      List<TaskPlace> places,
+      int region,
+      InheritedStates inherited,
+      int formatLevel,
+      Map<String, BadRecordPolicy> badRecords,
+      String jobName) {
+    this(
+        clusterId,
+        jobId,
+        attempt,
+        definition,
+        arguments,
+        restoredCheckpoint,
+        leavesTransactions,
+        places,
+        region,
+        inherited,
+        formatLevel,
+        badRecords,
+        jobName,
+        false);
+  }
 
   public AttemptSpec {
     places = List.copyOf(places);

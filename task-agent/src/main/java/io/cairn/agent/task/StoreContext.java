@@ -27,6 +27,7 @@ import io.cairn.api.ValueState;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
 import io.cairn.storage.entries.OperatorStateNames;
+import io.cairn.storage.state.IncompatibleStateException;
 import io.cairn.storage.state.KeyedStateStore;
 import java.io.IOException;
 import java.net.URI;
@@ -258,6 +259,17 @@ public final class StoreContext implements KeyedContext {
   @Override
   public String jobName() {
     return identity.spec().jobName();
+  }
+
+  @Override
+  public void requireNoEarlierOutput(EarlierOutput search) throws IOException {
+    Optional<String> found = identity.spec().beginsName() ? search.find() : Optional.empty();
+    if (found.isPresent()) {
+      throw new IncompatibleStateException(
+          ("%s; continue that job with 'cairn job restore OLD_BLOB_STORE --job %s', or repeat its"
+                  + " output with --fresh")
+              .formatted(found.get(), jobName()));
+    }
   }
 
   @Override

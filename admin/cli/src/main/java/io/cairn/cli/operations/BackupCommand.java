@@ -189,13 +189,37 @@ public final class BackupCommand implements Callable<Integer> {
     return last.map(LastState::directory);
   }
 
+  /** Requests a checkpoint, unless one is in progress or the job is restarting. */
+  private void requestCheckpoint(long id) throws InterruptedException {
+    admin.ask(
+        client -> {
+          try {
+            return Optional.of(client.job(id).triggerCheckpoint());
+          } catch (AdminException e) {
+            if (!e.code().equals("conflict")) {
+              throw e;
+            }
+            return Optional.empty();
+          }
+        });
+  }
+
+  /**
+   * Waits for the savepoint, and for a checkpoint that commits its output. A restart could
+   * otherwise roll that output back once the savepoint has been deleted, which spoils the copy.
+   */
   private String await(long id, String name) throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     while (true) {
       SavepointInfo savepoint = find(id, name);
       String state = savepoint == null ? "gone" : savepoint.state();
-      if (savepoint != null && state.equals("COMPLETED")) {
+      boolean completed = savepoint != null && state.equals("COMPLETED");
+      if (savepoint != null && completed && !savepoint.awaitsCheckpoint()) {
         return savepoint.path();
+      }
+      if (completed) {
+        state = "waiting for a checkpoint";
+        requestCheckpoint(id);
       }
       boolean late = System.nanoTime() - deadline > 0;
       if (savepoint == null || state.equals("ABORTED") || late) {

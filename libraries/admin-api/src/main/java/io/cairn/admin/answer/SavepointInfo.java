@@ -13,6 +13,8 @@ import java.util.List;
  * @param who the user who asked for it
  * @param jobId the job that took it, or 0 if the coordinator is older than 0.5.0
  * @param neededBy the job names that cannot continue exactly from any other state
+ * @param awaitsCheckpoint whether its job needs it for a restart until a newer checkpoint has
+ *     completed. A copy is not safe before that, unless the savepoint stays too
  */
 public record SavepointInfo(
     String name,
@@ -27,4 +29,5 @@ public record SavepointInfo(
     String path,
     String who,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) long jobId,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> neededBy) {}
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> neededBy,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean awaitsCheckpoint) {}

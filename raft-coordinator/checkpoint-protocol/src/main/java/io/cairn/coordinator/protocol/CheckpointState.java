@@ -4,6 +4,7 @@ import io.cairn.coordinator.protocol.Refusal.Reason;
 import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
 import io.cairn.coordinator.protocol.snapshot.SegmentSet;
 import io.cairn.coordinator.protocol.snapshot.SnapshotPhase;
+import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
 import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import io.cairn.coordinator.protocol.snapshot.TaskRows;
 import io.cairn.coordinator.protocol.value.Attempt;
@@ -102,6 +103,11 @@ public record CheckpointState(
     return metadata.length() > 0;
   }
 
+  /** Returns whether a file of this checkpoint had fewer replicas than the store should keep. */
+  public boolean lacksReplicas() {
+    return tally.stats().underReplicatedFiles() > 0;
+  }
+
   /** Returns whether this is a savepoint whose directory may still exist. */
   public boolean hasOwnDirectory() {
     return kind.isSavepoint() && status != CheckpointStatus.DISCARDED;
@@ -152,6 +158,11 @@ public record CheckpointState(
 
   CheckpointState withStatus(CheckpointStatus to) {
     return withProgress(to, tally, tasks, segments);
+  }
+
+  CheckpointState withFileLackingReplicas() {
+    return withProgress(
+        status, tally.plusAcks(0, 0, 0, SnapshotStats.LACKING_FILE), tasks, segments);
   }
 
   CheckpointState withoutRows() {

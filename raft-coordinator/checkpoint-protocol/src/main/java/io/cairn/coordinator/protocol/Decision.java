@@ -14,9 +14,15 @@ public sealed interface Decision extends Command {
    * The leader has stored the metadata of a COMMITTING checkpoint. Any leader may say so, also a
    * former one, because all of them write the same bytes.
    *
+   * @param lacksReplicas whether the store has fewer replicas of the metadata than it should
    * @param note the caller's explanation for the older checkpoints, which are aborted
    */
-  record Complete(CheckpointId id, MetadataStamp metadata, Retention retention, String note)
+  record Complete(
+      CheckpointId id,
+      MetadataStamp metadata,
+      boolean lacksReplicas,
+      Retention retention,
+      String note)
       implements Decision {
     @Override
     public StepResult step(JobCheckpoints state, long nowMillis) {
@@ -32,14 +38,12 @@ public sealed interface Decision extends Command {
       }
       // COMMIT POINT: the log entry with this command completes the checkpoint.
       Draft draft = new Draft(state, nowMillis);
-      draft.complete(open, metadata);
-      // The savepoint of a running job stands apart: no sink commits it, and no restart uses it.
+      draft.complete(lacksReplicas ? open.withFileLackingReplicas() : open, metadata);
+      // The savepoint of a running job stands apart: no sink commits it while the attempt lasts.
       if (open.kind().isProgress()) {
         draft.restoreFrom(id);
         draft.releaseIfUnpinned(open.base());
-        draft.abortAll(
-            other -> other.kind().isProgress() && other.id().compareTo(id) < 0,
-            AbortCause.of(AbortReason.NEWER_COMPLETION, note));
+        draft.abortOlder(id, note);
         draft.retain(retention);
       }
       return draft.done();

@@ -47,6 +47,13 @@ final class Draft {
     }
   }
 
+  /** Aborts the checkpoints that would replace this restore point by an older one. */
+  void abortOlder(CheckpointId point, String note) {
+    abortAll(
+        other -> other.kind().isProgress() && other.id().compareTo(point) < 0,
+        AbortCause.of(AbortReason.NEWER_COMPLETION, note));
+  }
+
   void retain(Retention retention) {
     for (CheckpointState old : retention.surplus(state)) {
       if (!retention.kept().test(old.id())) {

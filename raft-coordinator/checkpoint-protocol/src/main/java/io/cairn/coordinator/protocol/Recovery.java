@@ -40,6 +40,26 @@ public sealed interface Recovery extends Command {
     }
   }
 
+  /**
+   * Makes a savepoint the restore point, because it is newer than the newest checkpoint. The next
+   * attempt then commits the output in the savepoint. From an older checkpoint it would roll that
+   * output back, and no job could start from the savepoint any more.
+   *
+   * @param note the caller's explanation for the older checkpoints, which are aborted
+   */
+  record GoForward(CheckpointId to, String note) implements Recovery {
+    @Override
+    public StepResult step(JobCheckpoints state, long nowMillis) {
+      if (!state.isCompleted(to) || to.compareTo(state.newestCompleted()) <= 0) {
+        return StepResult.refused(state, Reason.WRONG_STATUS, to);
+      }
+      Draft draft = new Draft(state, nowMillis);
+      draft.restoreFrom(to);
+      draft.abortOlder(to, note);
+      return draft.done();
+    }
+  }
+
   /** Makes later ids greater than {@code used}, which another job or a lost log may have used. */
   record SkipIds(CheckpointId used) implements Recovery {
     @Override

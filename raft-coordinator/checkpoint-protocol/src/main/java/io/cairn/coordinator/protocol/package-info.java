@@ -60,7 +60,8 @@
  *   <li>{@link io.cairn.coordinator.protocol.Acknowledge} collects the acks, and holds their files.
  *   <li>{@link io.cairn.coordinator.protocol.Decision} completes or aborts it.
  *   <li>{@link io.cairn.coordinator.protocol.Cleanup} gives up checkpoints and files.
- *   <li>{@link io.cairn.coordinator.protocol.Recovery} goes back, and adopts stored checkpoints.
+ *   <li>{@link io.cairn.coordinator.protocol.Recovery} goes back or forward, and adopts stored
+ *       checkpoints.
  * </ol>
  *
  * <p>The caller decides when a checkpoint is due or has timed out, and what a failure means for the

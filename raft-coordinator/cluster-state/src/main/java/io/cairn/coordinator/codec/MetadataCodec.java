@@ -70,7 +70,8 @@ public final class MetadataCodec {
                 checkpoint.id(),
                 checkpoint.attempt(),
                 RequestContext.of(checkpoint).floors().incarnation()),
-            checkpoint.savepoint() == null ? "" : checkpoint.savepoint().name()));
+            checkpoint.savepoint() == null ? "" : checkpoint.savepoint().name(),
+            RequestContext.of(checkpoint).servesRestarts()));
   }
 
   /** Encodes the metadata as a file. */

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.codec;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.AbortReason;
 import io.cairn.coordinator.protocol.CheckpointKind;
@@ -78,7 +79,8 @@ final class ProtocolRecords {
       @Field({20, 21}) MetadataStamp metadata,
       @Field({24, 25, 26}) @Nullable SavepointInfo savepoint,
       @Field(27) String salvage,
-      @Field(value = 46, level = RuleLevel.NAME_HISTORY) @Nullable JobSettings settings) {
+      @Field(value = 46, level = RuleLevel.NAME_HISTORY) @Nullable JobSettings settings,
+      @Field(value = 48, level = RuleLevel.NEWER_SAVEPOINTS) boolean servesRestarts) {
     static Checkpoint of(CheckpointState of) {
       RequestContext context = RequestContext.of(of);
       return new Checkpoint(
@@ -99,7 +101,8 @@ final class ProtocolRecords {
           of.metadata(),
           of.savepoint(),
           of.salvage(),
-          context.settings());
+          context.settings(),
+          context.servesRestarts());
     }
 
     CheckpointState read() {
@@ -115,7 +118,7 @@ final class ProtocolRecords {
           requestedElapsedMillis,
           requestedWallMillis,
           taskCount,
-          new RequestContext(floors, settings),
+          new RequestContext(floors, settings, servesRestarts),
           status,
           endedElapsedMillis,
           cause,
@@ -147,7 +150,7 @@ final class ProtocolRecords {
       @Field(15) int local,
       @Field(16) int acks,
       @Field(18) long stateBytes,
-      @Field({40, 41, 42, 17, 43}) SnapshotStats stats) {
+      @Field({40, 41, 42, 17, 43, 44, 45, 47}) SnapshotStats stats) {
     static Tally of(CheckpointTally of) {
       return new Tally(of.reported(), of.local(), of.acks(), of.stateBytes(), of.stats());
     }
@@ -218,7 +221,8 @@ final class ProtocolRecords {
       @Field(4) long uploadedBytes,
       @Field(value = 5, level = 4) long overtakenBytes,
       @Field(value = 6, level = 5, ignorable = true) long costMicros,
-      @Field(value = 7, level = 11, ignorable = true) long barrierMillis) {
+      @Field(value = 7, level = 11, ignorable = true) long barrierMillis,
+      @Field(value = 8, level = SinceLevel.COUNTED_REPLICAS) long underReplicatedFiles) {
     static Stats of(SnapshotStats of) {
       return new Stats(
           of.alignMillis(),
@@ -227,7 +231,8 @@ final class ProtocolRecords {
           of.uploadedBytes(),
           of.overtakenBytes(),
           of.costMicros(),
-          of.barrierMillis());
+          of.barrierMillis(),
+          of.underReplicatedFiles());
     }
 
     SnapshotStats read() {
@@ -238,7 +243,8 @@ final class ProtocolRecords {
           uploadedBytes,
           overtakenBytes,
           costMicros,
-          barrierMillis);
+          barrierMillis,
+          underReplicatedFiles);
     }
   }
 }

@@ -7,6 +7,7 @@ import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.state.value.RuleLevel;
 import java.util.List;
 
 /**
@@ -28,6 +29,8 @@ import java.util.List;
  * @param savepoint the savepoint's name; empty for other checkpoints. In a savepoint, the paths in
  *     the handles are relative to the directory of the metadata file. In other checkpoints, they
  *     are relative to the job's root directory
+ * @param servesRestarts whether this is a SAVEPOINT from which the job restarts as long as it has
+ *     no newer checkpoint
  */
 public record StoredMetadata(
     @Field(1) int version,
@@ -40,13 +43,52 @@ public record StoredMetadata(
     @Field(8) long requestedWallMillis,
     @Field(9) List<SnapshotHandle> handles,
     @Field(10) Floors floors,
-    @Field(11) String savepoint) {
+    @Field(11) String savepoint,
+    @Field(value = 12, level = RuleLevel.NEWER_SAVEPOINTS) boolean servesRestarts) {
   /** The newest ids that the cluster had allocated when the checkpoint was requested. */
   public record Floors(
       @Field(1) long job,
       @Field(2) CheckpointId checkpoint,
       @Field(3) Attempt attempt,
       @Field(4) long incarnation) {}
+
+  /** Creates the metadata of a checkpoint, or of a savepoint from which no job restarts. */
+  public StoredMetadata(
+      int version,
+      String clusterId,
+      JobId job,
+      JobSpec spec,
+      CheckpointId checkpoint,
+      Attempt attempt,
+      CheckpointKind kind,
+      long requestedWallMillis,
+      List<SnapshotHandle> handles,
+      Floors floors,
+      String savepoint) {
+    this(
+        version,
+        clusterId,
+        job,
+        spec,
+        checkpoint,
+        attempt,
+        kind,
+        requestedWallMillis,
+        handles,
+        floors,
+        savepoint,
+        false);
+  }
+
+  /**
+   * Returns whether the job's sinks may have committed their output up to here.
+   *
+   * @param published whether the file has its final name. A pending checkpoint may have completed,
+   *     but a restart aborts a pending savepoint
+   */
+  public boolean mayBeCommitted(boolean published) {
+    return kind.isProgress() || (servesRestarts && published);
+  }
 
   /** Checks that there is a handle per task. */
   public StoredMetadata {

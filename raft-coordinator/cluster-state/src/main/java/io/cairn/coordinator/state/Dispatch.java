@@ -67,6 +67,7 @@ public final class Dispatch {
     on(AgentEvent.RegisterAgent.class, AgentRules::register);
     on(AgentEvent.AgentStopping.class, AgentRules::stopping);
     on(AgentEvent.AgentLost.class, AgentRules::lost);
+    on(AgentEvent.UnfencedSinksSeen.class, AgentRules::unfenced);
     on(JobEvent.StartAttempt.class, ofJob(AttemptRules::start));
     on(JobEvent.TaskStatusUpdate.class, Dispatch::report);
     on(CheckpointEvent.CheckpointRequest.class, Dispatch::request);

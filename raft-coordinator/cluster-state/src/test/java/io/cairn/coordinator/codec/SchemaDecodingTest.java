@@ -113,6 +113,11 @@ class SchemaDecodingTest {
       read(event);
     }
     decoder.snapshot(snapshot(KillFormatTest.state()));
+    for (Event event : Level16FormatTest.events()) {
+      read(event);
+    }
+    decoder.snapshot(snapshot(Level16FormatTest.state()));
+    decoder.metadata(Level16FormatTest.metadata());
     for (Event event : TimelineFormatTest.events()) {
       read(event);
     }

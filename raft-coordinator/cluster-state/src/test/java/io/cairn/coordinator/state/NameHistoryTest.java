@@ -19,6 +19,7 @@ import io.cairn.coordinator.state.rules.jobs.SubmitRules;
 import io.cairn.coordinator.state.rules.restores.NameHistory;
 import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.state.value.RuleLevel;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -89,11 +90,20 @@ class NameHistoryTest {
   }
 
   @Test
-  void aSavepointWhoseOutputARestartHasRolledBackIsPassedOver() {
+  void aSavepointFromWhichTheJobHasRestartedIsContinued() {
     cluster.run(SHOP, "a1").checkpoint("shop").savepoint("shop", "nightly");
 
     cluster.fail("shop").run("shop", "a1").cancel("shop").submit(SHOP);
-    assertStartsFrom(1, 1);
+    assertStartsFrom(1, 2);
+  }
+
+  @Test
+  void aSavepointWhoseOutputARestartInAnOlderLogHasRolledBackIsPassedOver() {
+    SeveralJobs old = SeveralJobs.atLevel(RuleLevel.NEWER_SAVEPOINTS - 1, 40);
+    old.run(SHOP, "a1").checkpoint("shop").savepoint("shop", "nightly");
+
+    old.fail("shop").run("shop", "a1").cancel("shop").submit(SHOP);
+    assertEquals(1, old.accepted().job("shop").savepoints().origin().savepoint().value());
   }
 
   @Test

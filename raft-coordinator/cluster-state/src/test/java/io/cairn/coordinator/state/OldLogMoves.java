@@ -19,6 +19,7 @@ import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.OldLog;
 import io.cairn.coordinator.state.model.StopMode;
 import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.state.value.RuleLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -105,6 +106,7 @@ final class OldLogMoves {
         kind.isSavepoint() ? "adopted-" + id : "",
         state.wallMillis(),
         new CounterFloors(job.id().value() + 1, state.lastIncarnation() + 1),
-        new MetadataStamp(100, 7));
+        new MetadataStamp(100, 7),
+        kind == CheckpointKind.SAVEPOINT && state.hasLevel(RuleLevel.NEWER_SAVEPOINTS));
   }
 }

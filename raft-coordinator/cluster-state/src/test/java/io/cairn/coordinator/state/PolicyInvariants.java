@@ -69,6 +69,7 @@ final class PolicyInvariants {
     boolean full =
         ((CheckpointEvent.CheckpointRequest) event).full()
             || checkpoint.kind().isSavepoint()
+            || (newest != null && newest.kind().isSavepoint())
             || lacking;
     require(
         checkpoint.base().equals(full ? CheckpointId.NONE : old.continuesFrom()),

@@ -20,6 +20,7 @@ import io.cairn.coordinator.state.model.ClusterLimits;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobSavepoints;
 import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.RequestContext;
 import io.cairn.coordinator.state.model.RestoreOrigin;
 import io.cairn.coordinator.state.model.StopMode;
 import java.util.HashSet;
@@ -146,7 +147,9 @@ final class SavepointInvariants {
     require(withFiles <= ClusterLimits.USUAL.savepoints(), "too many savepoints");
     CheckpointState newest = job.checkpoint(job.newestCompleted());
     require(
-        newest == null || newest.kind() != CheckpointKind.SAVEPOINT,
+        newest == null
+            || newest.kind() != CheckpointKind.SAVEPOINT
+            || RequestContext.of(newest).servesRestarts(),
         "a savepoint of a running job is what it restores");
   }
 

@@ -191,9 +191,9 @@ class SavepointTest {
   }
 
   @Test
-  void aDurableSavepointOutlivesTheAttemptThatTookIt() {
+  void inOlderLogsADurableSavepointOutlivesTheAttemptThatTookIt() {
     Scenario scenario =
-        Scenario.running(JOB)
+        Scenario.running(RuleLevel.NEWER_SAVEPOINTS - 1, JOB)
             .then(savepoint(1, "a", "s"))
             .allAcked(1, 1)
             .then(status(1, 1, 0, TaskPhase.FAILED, 0))

@@ -87,7 +87,7 @@ final class Leaders {
     }
     Retention retention = scope.has(Feature.GOING_BACK) ? TWO : ONE;
     for (Fact.Committing committing : world.all(Fact.Committing.class)) {
-      Command complete = new Decision.Complete(committing.id(), METADATA, retention, "");
+      Command complete = new Decision.Complete(committing.id(), METADATA, false, retention, "");
       moves.add(
           Move.of(
               COMPLETION,
@@ -152,7 +152,8 @@ final class Leaders {
     }
     for (CheckpointState checkpoint : world.state().values()) {
       CheckpointId id = checkpoint.id();
-      if (checkpoint.kind() == CheckpointKind.SAVEPOINT) {
+      if (checkpoint.kind() == CheckpointKind.SAVEPOINT
+          && !id.equals(world.state().newestCompleted())) {
         moves.add(
             Move.of(
                 FAULT,

@@ -47,6 +47,17 @@ final class Restarts {
     if (scope.has(Feature.SALVAGE) && world.isRunning()) {
       moves.add(Move.of(FAULT, () -> fail(world), "the attempt fails"));
     }
+    for (CheckpointState newer : world.state().completed()) {
+      if (newer.id().compareTo(world.state().newestCompleted()) > 0
+          && newer.attempt().value() == world.attempt()) {
+        moves.add(
+            Move.of(
+                FAULT,
+                () -> goForward(scope, world, newer.id()),
+                "the job restarts from savepoint %s",
+                newer.id()));
+      }
+    }
     for (CheckpointState older : world.state().retained()) {
       if (older.id().compareTo(world.state().newestCompleted()) < 0) {
         moves.add(
@@ -108,6 +119,11 @@ final class Restarts {
     World agreed = world.plus(new Fact.Consent(Output.position(world.state(), 0)));
     World back = abortAll(agreed, Decision.Which.PROGRESS).apply(new Recovery.GoBack(to));
     return begin(scope, back, back.state().newestCompleted());
+  }
+
+  private static World goForward(Scope scope, World world, CheckpointId to) {
+    World forward = world.apply(new Recovery.GoForward(to, ""));
+    return begin(scope, forward, forward.state().newestCompleted());
   }
 
   /** The store is assumed to show exactly the checkpoints that the lost log had as COMPLETED. */

@@ -5,7 +5,6 @@ import io.cairn.coordinator.codec.StoredMetadata;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.leader.store.StorePaths;
 import io.cairn.coordinator.leader.store.WholeFiles;
-import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.storage.blob.BlobInfo;
@@ -156,7 +155,8 @@ final class ForeignReader {
   private @Nullable Found newest() throws IOException {
     for (String directory : newestFirst()) {
       Found found = readIfThere(directory);
-      if (found != null && found.metadata().kind() != CheckpointKind.SAVEPOINT) {
+      if (found != null
+          && found.metadata().mayBeCommitted(store.exists(StorePaths.metadata(directory)))) {
         return found;
       }
     }

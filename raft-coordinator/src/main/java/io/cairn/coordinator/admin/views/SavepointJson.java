@@ -3,10 +3,12 @@ package io.cairn.coordinator.admin.views;
 import io.cairn.admin.answer.Listing;
 import io.cairn.admin.answer.SavepointInfo;
 import io.cairn.coordinator.leader.store.StorePaths;
+import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.CheckpointStatus;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.rules.NewerSavepoints;
 import io.cairn.coordinator.state.rules.restores.NameHistory;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +56,10 @@ final class SavepointJson {
         StorePaths.checkpoint(job.id(), checkpoint),
         who,
         job.id().value(),
-        neededBy);
+        neededBy,
+        !job.status().isEnded()
+            && checkpoint.kind() == CheckpointKind.SAVEPOINT
+            && (NewerSavepoints.isAhead(job, checkpoint)
+                || checkpoint.id().equals(job.newestCompleted())));
   }
 }

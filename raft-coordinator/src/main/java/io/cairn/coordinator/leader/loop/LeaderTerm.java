@@ -210,13 +210,11 @@ public final class LeaderTerm implements Action.Cases<CompletableFuture<List<Out
             current ->
                 work.writePending(state, action.job(), action.checkpoint(), this::leads, journal))
         .thenCompose(
-            stamp -> {
+            durable -> {
               if (journal != null && journal.isOnlyHere(action.checkpoint())) {
                 mailbox.post(() -> appended(action));
               }
-              return entries.propose(
-                  new CheckpointEvent.MetadataDurable(
-                      action.job(), action.checkpoint(), stamp.length(), stamp.crc32c()));
+              return entries.propose(durable);
             });
   }
 

@@ -140,7 +140,7 @@ public final class LeaderViewBuilder {
       if (agent.status() == AgentStatus.REGISTERED) {
         agents.put(agent.id(), seen(agent, lease, heardUpToNanos));
       } else {
-        cutOff.addAll(liveness.unpaused(agent.id(), agent.incarnation()));
+        cutOff.addAll(dead.contains(agent.id()) ? List.of() : unpaused(agent));
       }
     }
     registered.keySet().retainAll(agents.keySet());
@@ -246,6 +246,23 @@ public final class LeaderViewBuilder {
         Math.max(0, TimeUnit.NANOSECONDS.toMillis(heardUpToNanos - since)),
         liveness.reported(agent.id(), agent.incarnation()),
         liveness.unfenced(agent.id(), agent.incarnation()));
+  }
+
+  /**
+   * Returns the attempts of a lost agent that may still write. If this leader has not heard from
+   * the agent, a former one may have done so until this term began.
+   */
+  private List<UnfencedAttempt> unpaused(AgentState agent) {
+    if (liveness
+        .of(agent.id(), agent.incarnation())
+        .filter(row -> row.nanos() - readyNanos >= 0)
+        .isPresent()) {
+      return liveness.unpaused(agent.id(), agent.incarnation());
+    }
+    return agent.unfenced().names().stream()
+        .map(name -> new UnfencedAttempt(0, name, 0, 0, agent.unfenced().pauseAfterMillis()))
+        .filter(tasks -> tasks.isPausedLater(millisSince(readyNanos)))
+        .toList();
   }
 
   /**

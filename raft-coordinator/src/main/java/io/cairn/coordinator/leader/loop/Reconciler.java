@@ -6,6 +6,7 @@ import io.cairn.coordinator.leader.duties.CheckpointDuties;
 import io.cairn.coordinator.leader.duties.LeaseDuties;
 import io.cairn.coordinator.leader.duties.ShortageDuties;
 import io.cairn.coordinator.leader.duties.TickDuty;
+import io.cairn.coordinator.leader.duties.UnfencedDuties;
 import io.cairn.coordinator.leader.duties.VersionDuties;
 import io.cairn.coordinator.leader.plan.LeaderMemory;
 import io.cairn.coordinator.leader.plan.LeaderView;
@@ -32,6 +33,7 @@ public final class Reconciler {
       return plan.build();
     }
     LeaseDuties.plan(plan);
+    UnfencedDuties.plan(plan);
     HealthDuties.plan(plan);
     KillDuties.plan(plan);
     for (JobState job : view.state().jobs().values()) {

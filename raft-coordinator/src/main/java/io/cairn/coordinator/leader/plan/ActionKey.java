@@ -23,6 +23,7 @@ public record ActionKey(Kind kind, String subject) {
     START,
     MAKE_ROOM,
     DECLARE_LOST,
+    LOG_UNFENCED,
     WRITE_PENDING,
     PUBLISH,
     DELETE,

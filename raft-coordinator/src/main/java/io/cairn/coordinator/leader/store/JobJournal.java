@@ -9,6 +9,7 @@ import io.cairn.storage.blob.AppendingStore;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.OpenFile;
+import io.cairn.storage.blob.ReplicatingStore;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.NavigableSet;
@@ -125,6 +126,11 @@ public final class JobJournal {
       path = newPath();
       WholeFiles.write(store, path, sum.encode());
     }
+  }
+
+  /** Returns whether the file of the last append has fewer replicas than it should. */
+  synchronized boolean lacksReplicas() {
+    return ReplicatingStore.lacksReplicas(store, path);
   }
 
   /** Returns false if the job is known to have no journal. */

@@ -189,7 +189,7 @@ public final class NewerCheckpoints {
         continue;
       }
       // Sinks may commit before the metadata is published, so a pending file counts too.
-      boolean newest = !hasNewest && found.metadata().kind().isProgress();
+      boolean newest = !hasNewest && found.metadata().mayBeCommitted(found.published());
       bytes += found.stamp().length();
       if (newest || (found.published() && bytes <= MAX_METADATA_BYTES)) {
         adopted.add(adopted(found));
@@ -235,7 +235,8 @@ public final class NewerCheckpoints {
         stored.savepoint(),
         stored.requestedWallMillis(),
         new CounterFloors(stored.floors().job(), stored.floors().incarnation()),
-        found.stamp());
+        found.stamp(),
+        stored.servesRestarts());
   }
 
   /** Returns the jobs that may have taken checkpoints after the end of the log. */

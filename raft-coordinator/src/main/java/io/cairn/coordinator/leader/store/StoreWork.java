@@ -7,6 +7,7 @@ import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.replication.Term;
+import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.value.JobId;
@@ -14,6 +15,7 @@ import io.cairn.process.Futures;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.storage.blob.AppendingStore;
 import io.cairn.storage.blob.BlobStore;
+import io.cairn.storage.blob.ReplicatingStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -96,10 +98,10 @@ public final class StoreWork implements AutoCloseable {
   }
 
   /**
-   * Writes the pending metadata durably, and returns its length and checksum. {@code leads} tells
+   * Writes the pending metadata durably, and returns the event that says so. {@code leads} tells
    * whether this coordinator is still the leader of the term in which the write was planned.
    */
-  public CompletableFuture<MetadataStamp> writePending(
+  public CompletableFuture<CheckpointEvent.MetadataDurable> writePending(
       ClusterState state,
       JobId job,
       CheckpointId checkpoint,
@@ -113,14 +115,24 @@ public final class StoreWork implements AutoCloseable {
           byte[] bytes = MetadataCodec.encode(state, job, checkpoint);
           requireLeads(leads);
           JobState of = state.existing(job);
-          if (journal == null
-              || !FrequentCheckpoints.includes(
-                  state.members().format(), of, of.existing(checkpoint))
-              || !journal.append(of, checkpoint, bytes)) {
-            files.writePending(directory(state, job, checkpoint), bytes);
+          boolean lacksReplicas;
+          if (journal != null
+              && FrequentCheckpoints.includes(state.members().format(), of, of.existing(checkpoint))
+              && journal.append(of, checkpoint, bytes)) {
+            lacksReplicas = journal.lacksReplicas();
+          } else {
+            String directory = directory(state, job, checkpoint);
+            files.writePending(directory, bytes);
+            lacksReplicas = ReplicatingStore.lacksReplicas(store, StorePaths.pending(directory));
           }
           Failpoint.BETWEEN_PENDING_AND_COMMIT.reached();
-          return MetadataCodec.stampOf(bytes);
+          MetadataStamp stamp = MetadataCodec.stampOf(bytes);
+          return new CheckpointEvent.MetadataDurable(
+              job,
+              checkpoint,
+              stamp.length(),
+              stamp.crc32c(),
+              lacksReplicas && state.hasLevel(SinceLevel.COUNTED_REPLICAS));
         });
   }
 

@@ -11,6 +11,7 @@ import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.Samples;
 import io.cairn.coordinator.state.Scenario;
 import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.IOException;
@@ -75,7 +76,10 @@ class ForeignReaderTest {
 
   /** Stores the first checkpoint or savepoint of a job. */
   private void add(String name, String directory, boolean savepoint) throws IOException {
-    Scenario other = Scenario.running(Samples.pipeline(name, 1));
+    add(Scenario.running(Samples.pipeline(name, 1)), directory, savepoint);
+  }
+
+  private void add(Scenario other, String directory, boolean savepoint) throws IOException {
     if (savepoint) {
       other.then(Samples.savepoint(1, "backup", "r")).allAcked(1, 1);
     } else {
@@ -110,8 +114,18 @@ class ForeignReaderTest {
   }
 
   @Test
-  void aNameMeansASavepointOnlyInABackup() throws IOException {
+  void aSavepointFromWhichTheJobMayHaveRestartedIsItsNewestState() throws IOException {
+    put("_owner", new byte[1]);
     add("job", "jobs/2/savepoints/backup-1", true);
+    assertEquals("jobs/2/savepoints/backup-1", byName("job"));
+  }
+
+  @Test
+  void aNameMeansAnotherSavepointOnlyInABackup() throws IOException {
+    add(
+        Scenario.running(RuleLevel.NEWER_SAVEPOINTS - 1, Samples.pipeline("job", 1)),
+        "jobs/2/savepoints/backup-1",
+        true);
     assertEquals("jobs/2/savepoints/backup-1", byName("job"));
     put("_owner", new byte[1]);
     assertTrue(refusalOf("job").detail().contains("has only savepoints"));

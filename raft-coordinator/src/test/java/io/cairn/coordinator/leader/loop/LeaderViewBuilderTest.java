@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.leader.agents.AgentLiveness;
 import io.cairn.coordinator.leader.agents.AgentTroubles;
+import io.cairn.coordinator.leader.agents.UnfencedAttempt;
 import io.cairn.coordinator.leader.plan.LeaderView;
 import io.cairn.coordinator.replication.Lateness;
 import io.cairn.coordinator.state.StateMachine;
@@ -15,6 +16,7 @@ import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.UnfencedJobs;
 import io.cairn.coordinator.state.setting.SalvageWait;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Incarnation;
@@ -79,6 +81,24 @@ final class LeaderViewBuilderTest {
       assertTrue(isHeardAfter(500, after, late), "within the lease");
     }
     assertFalse(isHeardAfter(500, after, late), "it never began");
+  }
+
+  @Test
+  void aNewLeaderWaitsForThePauseOfALostAgentOfWhichOnlyTheLogKnows() {
+    Incarnation process = new Incarnation(1);
+    List<Event> events =
+        List.of(
+            new AgentEvent.UnfencedSinksSeen(
+                AGENT, process, new UnfencedJobs(List.of("shop"), 30_000)),
+            new AgentEvent.AgentLost(AGENT, process, SalvageWait.NONE, false));
+    ClusterState lost = StateMachine.apply(state, new Batch(0, 1, events)).next();
+
+    millis += 31_000;
+    LeaderView early = views.look(new LeaderLoop.Latest(lost, nanos()), true);
+    assertEquals(List.of("shop"), early.cutOff().stream().map(UnfencedAttempt::jobName).toList());
+
+    millis += 2_000;
+    assertEquals(List.of(), views.look(new LeaderLoop.Latest(lost, nanos()), true).cutOff());
   }
 
   @Test

@@ -19,6 +19,8 @@ import java.util.Arrays;
  *     that hash either
  * @param barrierMillis the time from when the agent heard of the checkpoint until the task began
  *     its snapshot. It is not part of that hash, and its sum has no meaning.
+ * @param underReplicatedFiles how many of the snapshot's files have fewer replicas than the store
+ *     should keep
  */
 public record SnapshotStats(
     long alignMillis,
@@ -27,7 +29,8 @@ public record SnapshotStats(
     long uploadedBytes,
     long overtakenBytes,
     long costMicros,
-    long barrierMillis) {
+    long barrierMillis,
+    long underReplicatedFiles) {
   /** The number of metrics. */
   public static final int COUNT = SnapshotStats.class.getRecordComponents().length;
 
@@ -40,6 +43,9 @@ public record SnapshotStats(
   /** The value in which all metrics are 0. */
   public static final SnapshotStats NONE = of();
 
+  /** The value that counts one file which lacks replicas, and nothing else. */
+  public static final SnapshotStats LACKING_FILE = new SnapshotStats(0, 0, 0, 0, 0, 0, 0, 1);
+
   /** Raises negative values to 0. */
   public SnapshotStats {
     alignMillis = Math.max(0, alignMillis);
@@ -49,6 +55,7 @@ public record SnapshotStats(
     overtakenBytes = Math.max(0, overtakenBytes);
     costMicros = Math.max(0, costMicros);
     barrierMillis = Math.max(0, barrierMillis);
+    underReplicatedFiles = Math.max(0, underReplicatedFiles);
   }
 
   /** Creates an instance from values in the order of the components. Missing values are 0. */

@@ -60,6 +60,9 @@ public record TaskProgress(
     Hash64 hash = KIND.copy().add(task).add(phase.code()).add(localLogged);
     hash.add(stats.alignMillis()).add(stats.localMillis());
     hash.add(stats.uploadMillis()).add(stats.uploadedBytes()).add(handle != null);
+    if (stats.underReplicatedFiles() > 0) {
+      hash.add(stats.underReplicatedFiles());
+    }
     if (handle != null) {
       handle.addTo(hash);
     }

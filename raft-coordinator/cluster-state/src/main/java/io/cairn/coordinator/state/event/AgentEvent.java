@@ -1,6 +1,7 @@
 package io.cairn.coordinator.state.event;
 
 import io.cairn.coordinator.state.model.AgentKill;
+import io.cairn.coordinator.state.model.UnfencedJobs;
 import io.cairn.coordinator.state.setting.SalvageWait;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Field;
@@ -46,6 +47,15 @@ public sealed interface AgentEvent extends Event {
       @Field(2) Incarnation incarnation,
       @Field({3, 5}) SalvageWait salvage,
       @Field(4) boolean stopped)
+      implements AgentEvent {}
+
+  /**
+   * The leader records which jobs may write without fencing on an incarnation of an agent, so that
+   * the next leader knows it even if it never hears from that agent.
+   */
+  @Field(value = 84, level = RuleLevel.UNFENCED_SINKS)
+  record UnfencedSinksSeen(
+      @Field(1) AgentId agent, @Field(2) Incarnation incarnation, @Field({3, 4}) UnfencedJobs jobs)
       implements AgentEvent {}
 
   /** A user starts or ends the draining of an agent. */

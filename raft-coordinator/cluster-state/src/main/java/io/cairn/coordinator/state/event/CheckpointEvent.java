@@ -1,5 +1,6 @@
 package io.cairn.coordinator.state.event;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.AbortReason;
 import io.cairn.coordinator.protocol.CheckpointKind;
@@ -84,14 +85,25 @@ public sealed interface CheckpointEvent extends Event {
     }
   }
 
-  /** The metadata file of a COMMITTING checkpoint is durable under its temporary name. */
+  /**
+   * The metadata file of a COMMITTING checkpoint is durable under its temporary name.
+   *
+   * @param lacksReplicas whether the store has fewer replicas of it than it should
+   */
   @Field(9)
   record MetadataDurable(
       @Field(1) JobId job,
       @Field(2) CheckpointId checkpoint,
       @Field(3) long length,
-      @Field(value = 4, fixed = true) int crc32c)
-      implements CheckpointEvent, OfJob {}
+      @Field(value = 4, fixed = true) int crc32c,
+      @Field(value = 5, level = SinceLevel.COUNTED_REPLICAS) boolean lacksReplicas)
+      implements CheckpointEvent, OfJob {
+
+    /** Creates the event for a file that has all its replicas. */
+    public MetadataDurable(JobId job, CheckpointId checkpoint, long length, int crc32c) {
+      this(job, checkpoint, length, crc32c, false);
+    }
+  }
 
   /**
    * The leader or a user aborts a checkpoint. A user's abort has a request id and the user's name.

@@ -48,7 +48,8 @@ public sealed interface OldLogEvent extends Event {
       @Field(4) String savepoint,
       @Field(5) long requestedWallMillis,
       @Field({6, 7}) CounterFloors floors,
-      @Field({8, 9}) MetadataStamp metadata) {}
+      @Field({8, 9}) MetadataStamp metadata,
+      @Field(value = 10, level = RuleLevel.NEWER_SAVEPOINTS) boolean servesRestarts) {}
 
   /**
    * The leader has gone through the jobs in the blob store.

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  *     true for a LOST agent only if that agent has left without any task
  * @param exclusions the present and the recent exclusions, at most one for each scope
  * @param namedPool the pool that the agent names, or empty for the default pool
+ * @param unfenced the jobs that may write without fencing on this incarnation
  */
 @Editable
 @Field(2)
@@ -53,7 +54,11 @@ public record AgentState(
     @Field(value = 12, level = 9, ignorable = true) String zone,
     @Field(value = 13, level = 12) boolean stopping,
     @Field(value = 14, level = RuleLevel.EXCLUSIONS) List<Exclusion> exclusions,
-    @Field(value = 15, level = RuleLevel.POOLS) String namedPool)
+    @Field(value = 15, level = RuleLevel.POOLS) String namedPool,
+    @Field(
+            value = {16, 17},
+            level = RuleLevel.UNFENCED_SINKS)
+        UnfencedJobs unfenced)
     implements Hashed, AgentStateEdit.With {
   /**
    * The number of replaced processes that are remembered. It allows for several processes being
@@ -164,6 +169,10 @@ public record AgentState(
     exclusions.forEach(exclusion -> exclusion.addTo(hash));
     if (!namedPool.isEmpty()) {
       hash.add("pool").add(namedPool);
+    }
+    if (!unfenced.equals(UnfencedJobs.NONE)) {
+      hash.add("unfenced").add(unfenced.pauseAfterMillis());
+      unfenced.names().forEach(hash::add);
     }
     return hash.end();
   }

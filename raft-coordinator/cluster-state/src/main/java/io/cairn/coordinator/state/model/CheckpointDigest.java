@@ -159,7 +159,7 @@ public record CheckpointDigest(
         0,
         requestedWallMillis,
         taskCount,
-        new RequestContext(new CounterFloors(0, 0), null),
+        new RequestContext(new CounterFloors(0, 0), null, false),
         CheckpointStatus.DISCARDED,
         durationMillis,
         cause,

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  *     this one had ended, or NONE. That job's sinks commit the savepoint's output
  * @param skippedJobs how many ids directly below this job's were skipped for the other cluster. It
  *     is 0 once the job has a checkpoint of its own
+ * @param beginsName whether the job was meant to continue its name, of which the cluster knows no
+ *     output. A sink that finds such output from another cluster then refuses the job
  */
 @Editable
 public record JobSavepoints(
@@ -33,14 +35,15 @@ public record JobSavepoints(
     @Field(28) @Nullable ForeignCheckpoint foreign,
     @Field(value = 56, level = RuleLevel.KEPT_SLOTS) List<Integer> foreignParallelism,
     @Field(value = 57, level = RuleLevel.NAME_HISTORY) CheckpointId committedByOther,
-    @Field(value = 62, level = RuleLevel.SKIPPED_JOBS) long skippedJobs)
+    @Field(value = 62, level = RuleLevel.SKIPPED_JOBS) long skippedJobs,
+    @Field(value = 64, level = RuleLevel.UNKNOWN_NAMES) boolean beginsName)
     implements JobSavepointsEdit.With {
   /** The value of a job that started without state and has no pending request. */
   public static final JobSavepoints NONE = new JobSavepoints(null, null);
 
   /** Creates the value of a job that was never rescaled. */
   public JobSavepoints(@Nullable Stop stop, @Nullable RestoreOrigin origin) {
-    this(stop, origin, JobScale.NONE, null, List.of(), CheckpointId.NONE, 0);
+    this(stop, origin, JobScale.NONE, null, List.of(), CheckpointId.NONE, 0, false);
   }
 
   /** Copies the list. */
@@ -109,6 +112,9 @@ public record JobSavepoints(
     if (foreign != null) {
       foreign.addTo(hash);
       foreignParallelism.forEach(hash::add);
+    }
+    if (beginsName) {
+      hash.add("begins name");
     }
     if (skippedJobs > 0) {
       hash.add("skipped").add(skippedJobs);

@@ -17,8 +17,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param floors the newest ids that the cluster had allocated
  * @param settings the job's settings; null if they were those of the job's specification
+ * @param servesRestarts whether this is a SAVEPOINT from which the job restarts as long as it has
+ *     no newer checkpoint
  */
-public record RequestContext(CounterFloors floors, @Nullable JobSettings settings)
+public record RequestContext(
+    CounterFloors floors, @Nullable JobSettings settings, boolean servesRestarts)
     implements CheckpointState.Context {
   /** Returns the context of a checkpoint of this cluster. */
   public static RequestContext of(CheckpointState checkpoint) {
@@ -55,6 +58,12 @@ public record RequestContext(CounterFloors floors, @Nullable JobSettings setting
     }
     if (settings != null) {
       hash.add(settings.hash());
+    }
+    if (servesRestarts) {
+      hash.add("serves restarts");
+    }
+    if (of.lacksReplicas()) {
+      hash.add("lacks replicas").add(tally.stats().underReplicatedFiles());
     }
     return hash.add(of.metadata().length()).add(of.metadata().crc32c()).end();
   }

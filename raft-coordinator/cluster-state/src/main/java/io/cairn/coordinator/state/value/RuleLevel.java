@@ -101,5 +101,14 @@ public final class RuleLevel {
   /** The history of versions records from which cuts a later version has gone on. */
   public static final int CONTINUED_CUTS = 15;
 
+  /** A job restarts from a savepoint that is newer than its checkpoints. */
+  public static final int NEWER_SAVEPOINTS = 16;
+
+  /** The log knows which jobs write without fencing on each agent. */
+  public static final int UNFENCED_SINKS = 16;
+
+  /** A job records that it was meant to continue its name, and has found nothing to continue. */
+  public static final int UNKNOWN_NAMES = 16;
+
   private RuleLevel() {}
 }

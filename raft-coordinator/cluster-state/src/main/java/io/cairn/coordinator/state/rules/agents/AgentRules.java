@@ -9,6 +9,7 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.model.UnfencedJobs;
 import io.cairn.coordinator.state.rules.Verdict;
 import io.cairn.coordinator.state.rules.attempts.RegionRules;
 import io.cairn.coordinator.state.rules.slots.Slots;
@@ -130,8 +131,16 @@ public final class AgentRules {
             event.zone(),
             false,
             before == null ? List.of() : before.exclusions(),
-            event.pool());
+            event.pool(),
+            UnfencedJobs.NONE);
     return Verdict.accepted(state.withAgent(agent), granted.value());
+  }
+
+  public static Verdict unfenced(ClusterState state, AgentEvent.UnfencedSinksSeen event) {
+    AgentState agent = state.agent(event.agent());
+    return agent == null || !agent.incarnation().equals(event.incarnation())
+        ? Verdict.ignored(state, "agent " + event.agent() + " has another incarnation")
+        : Verdict.accepted(state.withAgent(agent.withUnfenced(event.jobs())));
   }
 
   /** Drains an incarnation that has been told to stop. The agent's next one is not drained. */

@@ -12,6 +12,7 @@ import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.state.model.Upgrade;
+import io.cairn.coordinator.state.rules.NewerSavepoints;
 import io.cairn.coordinator.state.rules.ProtocolSteps;
 import io.cairn.coordinator.state.rules.Verdict;
 import io.cairn.coordinator.state.rules.changes.ChangeRules;
@@ -37,7 +38,8 @@ public final class AttemptFailures {
   /** Fails the attempt in these failover regions only, or in all regions if the set is empty. */
   public static ClusterState failAttempt(
       ClusterState state, JobState job, AbortCause cause, Set<Integer> down) {
-    ClusterState next = ProtocolSteps.abortAll(state, job, Decision.Which.AWAITING_ACKS, cause);
+    ClusterState forward = NewerSavepoints.beforeRestart(state, job.id(), cause);
+    ClusterState next = ProtocolSteps.abortAll(forward, job, Decision.Which.AWAITING_ACKS, cause);
     ClusterState failed =
         JobRules.failed(
             next,

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.state.rules.attempts;
 
 import io.cairn.coordinator.protocol.AbortCause;
+import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.JobEvent;
@@ -106,7 +107,7 @@ public final class HoldRules {
 
   private static boolean hasStopped(JobState job) {
     CheckpointState newest = job.checkpoint(job.newestCompleted());
-    return newest != null && newest.kind().isSavepoint();
+    return newest != null && newest.kind() == CheckpointKind.FINAL_SAVEPOINT;
   }
 
   /** Returns the advice for a user whose job is HELD. */

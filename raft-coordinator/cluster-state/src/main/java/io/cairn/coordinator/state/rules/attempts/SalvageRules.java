@@ -10,6 +10,7 @@ import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.rules.NewerSavepoints;
 import io.cairn.coordinator.state.rules.ProtocolSteps;
 import io.cairn.coordinator.state.rules.jobs.JobRules;
 import io.cairn.coordinator.state.setting.SalvageWait;
@@ -46,8 +47,8 @@ public final class SalvageRules {
       return AttemptFailures.failAttempt(state, job, cause, down);
     }
     boolean waits = false;
-    ClusterState next = state;
-    for (CheckpointState open : job.unfinished()) {
+    ClusterState next = NewerSavepoints.beforeRestart(state, job.id(), cause);
+    for (CheckpointState open : next.existing(job.id()).unfinished()) {
       if (!open.status().wantsAcks()) {
         continue;
       }

@@ -154,7 +154,7 @@ public final class UpgradeRules {
         upgrade
             .with()
             .status(UpgradeStatus.STARTING)
-            .cut(job.newestCompleted())
+            .cut(over.existing(job.id()).newestCompleted())
             .sinceElapsedMillis(state.elapsedMillis())
             .done();
     return with(over, over.existing(job.id()).withVersion(upgrade.request().spec()), starting);

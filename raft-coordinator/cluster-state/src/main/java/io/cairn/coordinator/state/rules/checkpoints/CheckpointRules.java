@@ -15,6 +15,7 @@ import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.RequestContext;
 import io.cairn.coordinator.state.model.Upgrade;
+import io.cairn.coordinator.state.rules.NewerSavepoints;
 import io.cairn.coordinator.state.rules.ProtocolSteps;
 import io.cairn.coordinator.state.rules.Verdict;
 import io.cairn.coordinator.state.rules.changes.StopRules;
@@ -60,7 +61,11 @@ public final class CheckpointRules {
             event.full() ? CheckpointId.NONE : job.continuesFrom(),
             state.wallMillis(),
             SavepointRules.info(job, event, id),
-            new RequestContext(floors, changedSettings(state, job)));
+            new RequestContext(
+                floors,
+                changedSettings(state, job),
+                event.kind() == CheckpointKind.SAVEPOINT
+                    && NewerSavepoints.serveRestarts(state, job)));
     JobState next = relocatingIfDue(job, event.kind());
     if (event.kind().endsJob()) {
       next = next.withStatus(JobStatus.STOPPING);

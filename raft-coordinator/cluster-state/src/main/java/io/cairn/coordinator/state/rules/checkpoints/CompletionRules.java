@@ -33,6 +33,7 @@ public final class CompletionRules {
         new Decision.Complete(
             id,
             new MetadataStamp(event.length(), event.crc32c()),
+            event.lacksReplicas(),
             RetentionRules.of(state, job),
             "checkpoint " + id + " completed");
     StepResult step = ProtocolSteps.of(state, job, complete);

@@ -10,6 +10,7 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobChange;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.rules.NewerSavepoints;
 import io.cairn.coordinator.state.rules.ProtocolSteps;
 import io.cairn.coordinator.state.value.Text;
 
@@ -37,7 +38,8 @@ public final class AttemptEnd {
 
   /** Counts no failure. Checkpoints that still wait for acks are aborted. */
   private static ClusterState end(ClusterState state, JobState job, AbortCause cause) {
-    ClusterState next = ProtocolSteps.abortAll(state, job, Decision.Which.AWAITING_ACKS, cause);
+    ClusterState forward = NewerSavepoints.beforeRestart(state, job.id(), cause);
+    ClusterState next = ProtocolSteps.abortAll(forward, job, Decision.Which.AWAITING_ACKS, cause);
     JobState waiting =
         next.existing(job.id())
             .withStatus(job.attempt() == null ? JobStatus.SUBMITTED : JobStatus.RESTARTING)

@@ -43,8 +43,19 @@ public final class SubmitRules {
         event.restore() == null
             ? RestoreRules.Resolved.EMPTY
             : RestoreRules.resolve(state, event.spec(), event.restore());
-    return ListOwners.after(
-        start(state, event.spec(), from, continued(state, event, from.origin())), event);
+    Verdict started = start(state, event.spec(), from, continued(state, event, from.origin()));
+    boolean beginsName =
+        event.restore() != null && from.origin() == null && state.hasLevel(RuleLevel.UNKNOWN_NAMES);
+    return ListOwners.after(beginsName ? beginningName(started) : started, event);
+  }
+
+  private static Verdict beginningName(Verdict started) {
+    if (!(started.outcome() instanceof Outcome.Accepted accepted)) {
+      return started;
+    }
+    JobState job = started.next().existing(new JobId(accepted.id()));
+    JobState marked = job.withSavepoints(job.savepoints().withBeginsName(true));
+    return new Verdict(started.next().with(marked), accepted);
   }
 
   /** Creates a job whose name is free. */

@@ -54,7 +54,7 @@ public final class AdoptionRules {
     }
     AdoptedCheckpoint newest =
         event.checkpoints().stream()
-            .filter(each -> each.kind().isProgress())
+            .filter(each -> each.kind().isProgress() || each.servesRestarts())
             .max(Comparator.comparing(each -> each.acks().checkpoint()))
             .orElse(null);
     JobState known = state.job(event.job());
@@ -72,6 +72,11 @@ public final class AdoptionRules {
     JobState job = withCheckpoints(state, asAt(known, newest), event.checkpoints());
     next = next.withLastJob(Math.max(event.job().value(), next.lastJob()));
     next = next.withHistory(next.history().minusJob(known)).with(job);
+    if (newest != null && newest.servesRestarts()) {
+      next =
+          ProtocolSteps.apply(
+              next, job.id(), new Recovery.GoForward(newest.acks().checkpoint(), ""));
+    }
     if (known.status() == JobStatus.CANCELLED) {
       next = JobRules.end(next, job, JobStatus.CANCELLED, known.reason());
     }
@@ -127,7 +132,9 @@ public final class AdoptionRules {
     }
     // A job that has ended runs once more, because its sinks may not have committed the end.
     JobSavepoints.Stop stop =
-        newest.kind().isSavepoint() ? new JobSavepoints.Stop(newest.savepoint(), "") : null;
+        newest.kind() == CheckpointKind.FINAL_SAVEPOINT
+            ? new JobSavepoints.Stop(newest.savepoint(), "")
+            : null;
     return ProtocolSteps.skipIds(
             JobState.submitted(known.id(), newest.spec()), known.lastCheckpoint())
         .withCounters(known.counters())
@@ -163,7 +170,7 @@ public final class AdoptionRules {
         found.requestedWallMillis(),
         found.metadata(),
         found.kind().isSavepoint() ? new SavepointInfo(found.savepoint(), "", "") : null,
-        new RequestContext(found.floors(), found.spec().policy()));
+        new RequestContext(found.floors(), found.spec().policy(), found.servesRestarts()));
   }
 
   /**

@@ -135,7 +135,9 @@ public final class SavepointRules {
       return "is in progress; abort checkpoint " + savepoint.id() + " instead";
     }
     if (!job.status().isEnded() && savepoint.id().equals(job.newestCompleted())) {
-      return "is what " + job.id() + " ends with, and " + job.id() + " has not ended";
+      return savepoint.kind() == CheckpointKind.SAVEPOINT
+          ? "is what " + job.id() + " restarts from until it has completed a newer checkpoint"
+          : "is what " + job.id() + " ends with, and " + job.id() + " has not ended";
     }
     JobState user = RestoreRules.user(state, job.id(), savepoint.id()::equals);
     return user == null

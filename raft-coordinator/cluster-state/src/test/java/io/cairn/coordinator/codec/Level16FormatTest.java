@@ -1,0 +1,121 @@
+package io.cairn.coordinator.codec;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.snapshot.Ack;
+import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
+import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
+import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.Samples;
+import io.cairn.coordinator.state.StateMachine;
+import io.cairn.coordinator.state.event.AgentEvent;
+import io.cairn.coordinator.state.event.Batch;
+import io.cairn.coordinator.state.event.CheckpointEvent;
+import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.event.MemberEvent;
+import io.cairn.coordinator.state.event.OldLogEvent;
+import io.cairn.coordinator.state.member.CounterFloors;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobSpec;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.model.RestoreWish;
+import io.cairn.coordinator.state.model.UnfencedJobs;
+import io.cairn.coordinator.state.value.AgentId;
+import io.cairn.coordinator.state.value.Incarnation;
+import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.state.value.TaskPhase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** The golden log of what format level 16 has added. */
+class Level16FormatTest {
+  private static final String GOLDEN = "log-level-16.txt";
+  private static final JobId JOB = new JobId(1);
+  private static final AgentId AGENT = new AgentId("a1");
+  private static final UnfencedJobs UNFENCED = new UnfencedJobs(List.of("job"), 30_000);
+
+  /** Returns events that write every new field. */
+  static List<Event> events() {
+    JobSpec spec = Samples.pipeline("job", 1);
+    int tasks = spec.graph().taskCount();
+    List<Event> events = new ArrayList<>();
+    events.add(new MemberEvent.Bootstrap("cluster-1"));
+    events.add(new MemberEvent.FormatRaised(16));
+    events.add(Samples.register("a1", "n1", 8));
+    events.add(new JobEvent.SubmitJob("job", spec, RestoreWish.continuing(List.of())));
+    events.add(Samples.start(1, 0, 0, tasks, new Placement(AGENT, new Incarnation(1))));
+    List<Ack> acks = new ArrayList<>();
+    for (int task = 0; task < tasks; task++) {
+      events.add(Samples.status(1, 1, task, TaskPhase.RUNNING, 0));
+      acks.add(
+          new Ack(
+              task,
+              Samples.handle(List.of(Samples.segment(1, 1, "a1-0"))),
+              SnapshotStats.LACKING_FILE));
+    }
+    events.add(new AgentEvent.UnfencedSinksSeen(AGENT, new Incarnation(1), UNFENCED));
+    events.add(Samples.savepoint(1, "s", "r"));
+    events.add(new CheckpointEvent.AckRun(JOB, new Attempt(1), new CheckpointId(1), acks));
+    events.add(new CheckpointEvent.MetadataDurable(JOB, new CheckpointId(1), 100, 1, true));
+    events.add(Samples.status(1, 1, 0, TaskPhase.FAILED, 0));
+    var run = new CheckpointEvent.AckRun(JOB, new Attempt(1), new CheckpointId(1), acks);
+    events.add(
+        new OldLogEvent.CheckpointsAdopted(
+            JOB,
+            List.of(
+                new OldLogEvent.AdoptedCheckpoint(
+                    spec,
+                    run,
+                    CheckpointKind.SAVEPOINT,
+                    "s",
+                    7,
+                    new CounterFloors(1, 1),
+                    new MetadataStamp(100, 1),
+                    true))));
+    return events;
+  }
+
+  static ClusterState state() {
+    return StateMachine.apply(ClusterState.empty(), new Batch(5, 7, events())).next();
+  }
+
+  static byte[] metadata() {
+    return MetadataCodec.encode(state(), JOB, new CheckpointId(1));
+  }
+
+  /** With {@code -Dcairn.reference=write}, writes the golden log until the level is released. */
+  @BeforeAll
+  static void writeIfAsked() throws IOException {
+    if ("write".equals(System.getProperty("cairn.reference"))
+        && ReleasedFieldsTest.RELEASED_LEVEL < 16) {
+      Files.write(
+          Path.of("src/test/resources/golden", GOLDEN),
+          List.of(
+              HexFormat.of().formatHex(LogCodec.encode(new Batch(5, 7, events()))),
+              "hash %016x".formatted(state().stateHash())));
+    }
+  }
+
+  @Test
+  void theNewFieldsAreReadFromTheLogAndFromASnapshot() throws IOException {
+    ClusterState state = GoldenFilesTest.throughASnapshot(GOLDEN);
+
+    assertEquals(state(), state);
+    assertEquals(UNFENCED, state.agent(AGENT).unfenced());
+    JobState job = state.existing(JOB);
+    assertTrue(job.savepoints().beginsName());
+    assertTrue(job.existing(job.newestCompleted()).lacksReplicas());
+    assertTrue(MetadataCodec.decode(metadata()).servesRestarts());
+  }
+}
