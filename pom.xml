@@ -36,7 +36,6 @@
     <module>raft-coordinator</module>
     <module>task-agent</module>
     <module>testing</module>
-    <module>build/relocation</module>
     <module>connectors/kafka</module>
     <module>connectors/jdbc</module>
     <module>connectors/connect</module>

@@ -65,12 +65,6 @@
         <artifactId>cairn-testing</artifactId>
         <version>${project.version}</version>
       </dependency>
-      <!-- The test kit's name up to release 0.3.0. -->
-      <dependency>
-        <groupId>io.cairn</groupId>
-        <artifactId>cairn-task-agent</artifactId>
-        <version>${project.version}</version>
-      </dependency>
     </dependencies>
   </dependencyManagement>
 

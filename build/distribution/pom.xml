@@ -234,7 +234,6 @@
                 <with-jar id="cairn-state-reader" module="libraries/state-reader"/>
                 <with-sources id="cairn-agent" module="task-agent"/>
                 <with-sources id="cairn-testing" module="testing"/>
-                <pom-only id="cairn-task-agent" module="build/relocation"/>
                 <!-- Maven warns of each file that has no checksum. -->
                 <checksum algorithm="SHA-1" fileext=".sha1">
                   <fileset dir="${staged}" includes="**/*.jar,**/*.pom"/>

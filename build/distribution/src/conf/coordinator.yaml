@@ -61,7 +61,7 @@ blobStore: hdfs://localhost:8020/cairn
 
 # Stops the cluster from writing formats that the previous release cannot read. Set it before an
 # upgrade that you may want to roll back, and remove it once you keep the new release.
-#formatLevel: 1
+#formatLevel: 15
 
 # The entries of the Raft log whose events are refused if their rules throw. Set it only as
 # docs/runbooks.md#refuse-the-events-of-an-entry says.

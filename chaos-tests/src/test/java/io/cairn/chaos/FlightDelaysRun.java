@@ -61,7 +61,7 @@ final class FlightDelaysRun implements AutoCloseable {
   static final JobSubmission.Policy ON_REQUEST = new JobSubmission.Policy(0, 120_000, 3, 200);
 
   private final LocalCluster cluster;
-  private final Path jar;
+  private Path jar;
   private final long repeat;
   private final JobSubmission.Policy policy;
   private final URI output;
@@ -125,17 +125,35 @@ final class FlightDelaysRun implements AutoCloseable {
     return begun(planned(plan, surroundings, jar, repeat, policy));
   }
 
-  /** Starts a run that reads as slowly as an endless one, until {@link #hurryToTheEnd}. */
-  static FlightDelaysRun startSlowly(
-      ClusterPlan plan,
-      Surroundings surroundings,
-      Path jar,
-      long repeat,
-      JobSubmission.Policy policy)
-      throws Exception {
-    FlightDelaysRun run = planned(plan, surroundings, jar, repeat, policy);
+  /**
+   * Starts a run on an older release, with its command and its jar. The job reads as slowly as an
+   * endless one, until {@link #hurryToTheEnd}.
+   */
+  static FlightDelaysRun startOn(
+      TwoReleases older, ClusterPlan plan, long repeat, long intervalMillis) throws Exception {
+    FlightDelaysRun run = planned(plan, older, older.examples(), repeat, PERIODIC);
     run.flightsPerSecond = FLIGHTS_PER_SECOND_ENDLESS;
-    return begun(run);
+    List<String> words =
+        new ArrayList<>(
+            List.of(
+                "job", "submit", run.jar.toString(), "--class=" + FlightDelays.class.getName()));
+    words.addAll(List.of("--name=" + FlightDelays.NAME, "--interval=" + intervalMillis));
+    run.arguments(PARALLELISM).forEach((key, value) -> words.add("--set=" + key + "=" + value));
+    try {
+      run.cluster.start();
+      older.cairn(run.cluster, words);
+      run.job = JobHandle.of(run.cluster, FlightDelays.NAME);
+      return run;
+    } catch (Exception | AssertionError e) {
+      run.close();
+      throw e;
+    }
+  }
+
+  /** Continues a job that has failed with this release's jar, as the changelog tells users to. */
+  void continueRebuilt() throws IOException, InterruptedException {
+    jar = ExampleFiles.jar();
+    continueAt(PARALLELISM);
   }
 
   private static FlightDelaysRun planned(
@@ -179,17 +197,24 @@ final class FlightDelaysRun implements AutoCloseable {
     awaitFinished();
   }
 
+  private Map<String, String> arguments(int parallelism) {
+    return Map.of(
+        "input", ExampleFiles.FLIGHTS.toUri().toString(),
+        "output", output.toString(),
+        "repeat", String.valueOf(repeat),
+        "parallelism", String.valueOf(parallelism),
+        "ratePerSecond", String.valueOf(flightsPerSecond));
+  }
+
   private void submit(Restore restore, int parallelism) throws IOException, InterruptedException {
-    Map<String, String> arguments =
-        Map.of(
-            "input", ExampleFiles.FLIGHTS.toUri().toString(),
-            "output", output.toString(),
-            "repeat", String.valueOf(repeat),
-            "parallelism", String.valueOf(parallelism),
-            "ratePerSecond", String.valueOf(flightsPerSecond));
     JobSubmission submission =
         new JobSubmission(
-            jar, FlightDelays.class.getName(), FlightDelays.NAME, arguments, policy, restore);
+            jar,
+            FlightDelays.class.getName(),
+            FlightDelays.NAME,
+            arguments(parallelism),
+            policy,
+            restore);
     job = JobHandle.submit(cluster, submission);
   }
 

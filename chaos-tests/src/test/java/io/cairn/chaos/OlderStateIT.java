@@ -49,11 +49,9 @@ class OlderStateIT {
   void aSavepointOfAnOlderReleaseIsReadAndChanged(Path release) throws Exception {
     TwoReleases releases = new TwoReleases(release);
     ClusterPlan plan = ClusterPlan.small("older-state", ClusterPlan.Store.FILE, false);
-    Path jar = releases.examples();
+    Path jar = ExampleFiles.jar();
     try (FlightDelaysRun run =
-        FlightDelaysRun.start(
-            plan, releases, jar, FlightDelaysRun.ENDLESS, FlightDelaysRun.PERIODIC)) {
-      run.warmUp();
+        FlightDelaysRun.startOn(releases, plan, FlightDelaysRun.ENDLESS, 2_000)) {
       Await.until(FlightDelaysRun.BOUND, () -> written(run).size() > AIRPORTS, () -> "output");
       Path savepoint = stopWithSavepoint(run);
       Map<String, Totals> written = written(run);
@@ -74,7 +72,9 @@ class OlderStateIT {
   }
 
   private static Path stopWithSavepoint(FlightDelaysRun run) throws Exception {
-    run.job().stopWithSavepoint("older");
+    // The first release knows its jobs only by name.
+    var unused = run.cluster().admin().job(run.job().name()).stopWithSavepoint("older");
+    run.awaitFinished();
     Path job = run.cluster().directory().resolve("store/jobs/" + run.job().id());
     try (Stream<Path> savepoints = Files.list(job.resolve("savepoints"))) {
       return savepoints

@@ -1,11 +1,11 @@
 package io.cairn.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.cairn.cli.wanted.JobSubmission;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.LocalCluster;
@@ -28,9 +28,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A cluster of an older release becomes one of this release, one process at a time, while a job
- * runs on it; on the way two processes are set back. {@code .ci/upgrade} builds the older releases
- * and names their directory.
+ * A cluster of an older release becomes one of this release while it has a job. The last release is
+ * replaced one process at a time, and every release after all its processes have stopped. {@code
+ * .ci/upgrade} builds the older releases and names their directory.
  */
 @Tag("upgrade")
 class UpgradeIT {
@@ -40,9 +40,6 @@ class UpgradeIT {
   /** The input takes 20 minutes, and so lasts until the last process is replaced. */
   private static final long REPEAT = 30;
 
-  private static final JobSubmission.Policy FREQUENT =
-      new JobSubmission.Policy(100, 120_000, 3, 200);
-
   static List<Path> olderReleases() throws IOException {
     String directory = System.getProperty(RELEASES);
     assertNotNull(directory, "run this test by .ci/upgrade, which builds the older releases");
@@ -51,14 +48,72 @@ class UpgradeIT {
     }
   }
 
+  private static Path lastRelease() throws IOException {
+    List<Path> all = olderReleases();
+    Path last = all.get(all.size() - 1);
+    assumeTrue(levelOf(last) >= FormatLevel.OLDEST_AT_WORK, "the last release was not asked for");
+    return last;
+  }
+
+  /** The processes are killed, so that the log has entries after its last snapshot. */
   @ParameterizedTest
   @MethodSource("olderReleases")
-  void eachProcessIsUpgradedAndSetBackWhileCheckpointsGoOn(Path release) throws Exception {
+  void aStoppedClusterStartsWithThisReleaseAndItsJobGoesOn(Path release) throws Exception {
+    TwoReleases releases = new TwoReleases(release);
+    ClusterPlan plan = ClusterPlan.small("stopped", ClusterPlan.Store.FILE, false);
+    try (FlightDelaysRun run = FlightDelaysRun.startOn(releases, plan, REPEAT, 2_000)) {
+      LocalCluster cluster = run.cluster();
+      awaitCheckpoint(run);
+      if (levelOf(release) < FormatLevel.OLDEST_AT_WORK) {
+        aSingleNewCoordinatorStops(releases, run);
+      }
+      long before = run.job().lastCompleted();
+      List<String> all =
+          Stream.concat(cluster.coordinators().stream(), cluster.agents().stream()).toList();
+      all.forEach(cluster::kill);
+      all.forEach(releases::upgrade);
+      all.forEach(cluster::restart);
+      Await.until(
+          Duration.ofMinutes(3), () -> all.stream().allMatch(cluster::ready), () -> "all serve");
+
+      Await.until(
+          FlightDelaysRun.BOUND,
+          () -> run.job().info().hasEnded() || run.job().lastCompleted() > before + 2,
+          () -> "the job goes on, or fails");
+      JobInfo job = run.job().info();
+      boolean usesDeletedNames = release.getFileName().toString().compareTo("0.4.0") < 0;
+      assertEquals(usesDeletedNames ? "FAILED" : "RUNNING", job.state(), job.reason());
+      if (usesDeletedNames) {
+        assertTrue(job.reason().contains("the jar must be rebuilt"), job.reason());
+        run.continueRebuilt();
+        run.job().awaitCompleted(job.lastCompleted() + 1);
+      }
+      assertEquals(FormatLevel.NEWEST, level(run));
+      awaitExactOutput(run);
+    }
+  }
+
+  /** The others go on, and can still return to their release. */
+  private static void aSingleNewCoordinatorStops(TwoReleases releases, FlightDelaysRun run)
+      throws Exception {
+    LocalCluster cluster = run.cluster();
+    int level = level(run);
+    String follower = run.leader().equals("c1") ? "c2" : "c1";
+    cluster.kill(follower);
+    releases.upgrade(follower);
+    cluster.restart(follower);
+    Await.until(Duration.ofMinutes(2), () -> cluster.dead().contains(follower), () -> "it stops");
+    String said = String.join("\n", cluster.lastWords(follower));
+    assertTrue(said.contains("stop all processes before you upgrade them"), said);
+    assertEquals(level, level(run));
+  }
+
+  @Test
+  void eachProcessIsUpgradedAndSetBackWhileCheckpointsGoOn() throws Exception {
+    Path release = lastRelease();
     TwoReleases releases = new TwoReleases(release);
     ClusterPlan plan = ClusterPlan.small("upgrade", ClusterPlan.Store.FILE, false);
-    try (FlightDelaysRun run =
-        FlightDelaysRun.startSlowly(
-            plan, releases, releases.examples(), REPEAT, FlightDelaysRun.PERIODIC)) {
+    try (FlightDelaysRun run = FlightDelaysRun.startOn(releases, plan, REPEAT, 2_000)) {
       int restarts = upgradeAllButC3(releases, run, levelOf(release));
       upgradeC3(releases, run);
 
@@ -71,25 +126,17 @@ class UpgradeIT {
     }
   }
 
-  /**
-   * An older release knows neither changelogs nor open files. The agent that is set back would lose
-   * the changes of a changelog, which the comparison of the output would show.
-   */
+  /** Both releases write changelogs and open files, and read those of the other one. */
   @Test
-  void frequentCheckpointsAppendOnlyWhenNoProcessCanBeSetBack() throws Exception {
-    List<Path> all = olderReleases();
-    Path release = all.get(all.size() - 1);
+  void frequentCheckpointsOnHdfsGoOnThroughTheUpgrade() throws Exception {
+    Path release = lastRelease();
     TwoReleases releases = new TwoReleases(release);
     ClusterPlan plan = ClusterPlan.small("frequent", ClusterPlan.Store.HDFS, false);
-    try (FlightDelaysRun run =
-            FlightDelaysRun.startSlowly(plan, releases, releases.examples(), REPEAT, FREQUENT);
+    try (FlightDelaysRun run = FlightDelaysRun.startOn(releases, plan, REPEAT, 100);
         BlobStore store =
             BlobStores.open(URI.create(run.cluster().store()), run.cluster().hadoopSettings())) {
       String job = "jobs/" + run.job().id();
       var unused = upgradeAllButC3(releases, run, levelOf(release));
-      assertFalse(hasOpenFile(store, job + "/journals"), "a journal beside an old coordinator");
-      assertFalse(hasOpenFile(store, job + "/segments"), "a segment beside an old coordinator");
-
       upgradeC3(releases, run);
       replace(run, "a1"); // An attempt keeps the level with which it was deployed.
       Await.until(
@@ -113,7 +160,7 @@ class UpgradeIT {
   /** Returns how many times an agent was replaced. */
   private static int upgradeAllButC3(TwoReleases releases, FlightDelaysRun run, int older)
       throws Exception {
-    run.warmUp();
+    awaitCheckpoint(run);
     // A new cluster begins at level 1, and its leader raises the level in the background.
     Await.until(
         FlightDelaysRun.BOUND, () -> level(run) == older, () -> "the format level " + older);

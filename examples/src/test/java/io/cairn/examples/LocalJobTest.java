@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.Job;
 import io.cairn.api.Serializers;
 import io.cairn.api.SideOutput;
 import io.cairn.api.Stream;
-import io.cairn.api.files.BrokenLine;
 import io.cairn.api.files.FileSource;
 import io.cairn.api.files.TransactionalFileSink;
 import io.cairn.api.generator.GeneratorSource;
@@ -30,7 +30,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Jobs that run in the process of a test, as they would in an editor. */
-@SuppressWarnings("deprecation") // also tests the former ways to handle bad records
 class LocalJobTest {
   @TempDir Path directory;
 
@@ -86,10 +85,8 @@ class LocalJobTest {
   record Row(int number) {}
 
   @Test
-  void brokenAndLateRecordsGoTheirOwnWays() throws Exception {
+  void aBadRecordIsSkippedAndASideOutputGoesItsOwnWay() throws Exception {
     Path input = Files.writeString(directory.resolve("input.txt"), "1\ntwo\n3\n\n4\n");
-    SideOutput<BrokenLine> broken =
-        new SideOutput<>("broken", Serializers.records(BrokenLine.class));
     SideOutput<String> even = new SideOutput<>("even", Serializers.string());
     Job job =
         (builder, arguments) -> {
@@ -100,7 +97,7 @@ class LocalJobTest {
                   () ->
                       FileSource.records(
                               input.toUri(), Csv.of(Row.class).withoutHeader().as(Row::number))
-                          .brokenRecordsTo(broken)
+                          .onBadRecord(BadRecordPolicy.skip())
                           .build(),
                   Serializers.integers());
           Stream<String> odd =
@@ -116,23 +113,10 @@ class LocalJobTest {
                         }
                       },
                   Serializers.string());
-          Stream<String> told =
-              numbers
-                  .side(broken)
-                  .process(
-                      "told",
-                      1,
-                      () ->
-                          (line, out) ->
-                              out.emit(line.octet() + " " + line.text() + ": " + line.reason()),
-                      Serializers.string());
-          odd.union(told)
-              .sink(
-                  "lines",
-                  1,
-                  () ->
-                      new TransactionalFileSink<>(
-                          directory.resolve("output").toUri(), line -> line));
+          odd.sink(
+              "lines",
+              1,
+              () -> new TransactionalFileSink<>(directory.resolve("output").toUri(), line -> line));
           odd.side(even)
               .sink(
                   "even",
@@ -142,9 +126,7 @@ class LocalJobTest {
                           directory.resolve("output").toUri(), line -> line));
         };
     LocalJob.run(job, Map.of());
-    assertEquals(
-        List.of("2 two: number is 'two', not a whole number", "even 4", "odd 1", "odd 3"),
-        committed());
+    assertEquals(List.of("even 4", "odd 1", "odd 3"), committed());
   }
 
   @Test

@@ -53,12 +53,6 @@ class ManualTermsTest {
               + "|instance by instance|broken lines?|figures?|(holds?|holding|held) up(?! to)"
               + "|movement|errands?|blows?|strikes?|packed|titles|quiet|silent|promises?)\\b");
 
-  private static final Pattern DEPRECATED =
-      Pattern.compile(
-          "\\b(timed(Millis)?\\(|every\\(|title\\(|byClock|lateFor|Expiry|[tT]askList|[iI]nputPart"
-              + "|withoutTitles|keyOctets|octets\\(|PackedFile|BrokenLine|onBroken"
-              + "|broken(Messages|Records)To)|\\.first\\(\"");
-
   /** Code blocks, code spans and the targets of links, all of which may hold stored names. */
   private static final Pattern CODE = Pattern.compile("(?s)```.*?```|`[^`]*`|\\]\\([^)]*\\)");
 
@@ -85,15 +79,6 @@ class ManualTermsTest {
       found.addAll(matches(DIALECT, page, prose));
     }
     assertEquals(List.of(), found, "use the words of docs/internals/words.md");
-  }
-
-  @Test
-  void noPageUsesADeprecatedName() throws IOException {
-    List<String> found = new ArrayList<>();
-    for (Path page : pages()) {
-      found.addAll(matches(DEPRECATED, page, Files.readString(page)));
-    }
-    assertEquals(List.of(), found, "changelog/0.4.0.md lists the new names");
   }
 
   private static List<String> matches(Pattern pattern, Path page, String text) {

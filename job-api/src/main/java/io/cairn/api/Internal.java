@@ -8,8 +8,7 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a declaration that is public only because Cairn's runtime or its connectors need it. Jobs
- * should not use such a declaration, and the Javadoc omits it. If an earlier release published a
- * declaration without this annotation, that declaration stays supported.
+ * should not use such a declaration, and the Javadoc omits it.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

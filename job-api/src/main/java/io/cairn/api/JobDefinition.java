@@ -2,7 +2,6 @@ package io.cairn.api;
 
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
@@ -14,15 +13,6 @@ import java.util.function.UnaryOperator;
 @Internal
 public final class JobDefinition {
   private final JobPlan plan;
-
-  /**
-   * An edge with the code that the runtime needs to send records over it.
-   *
-   * @param serializer the serializer of the records on the edge
-   * @param keyBy the key, which is present exactly if the partitioning is {@link Partitioning#HASH}
-   */
-  public record Link<T>(
-      EdgeDescription edge, Serializer<T> serializer, Optional<KeyBy<T, ?>> keyBy) {}
 
   JobDefinition(JobPlan plan) {
     this.plan = plan;
@@ -95,15 +85,6 @@ public final class JobDefinition {
     return plan.nodes().get(operator).code();
   }
 
-  /** Returns the edge with this index in {@link GraphDescription#edges}, together with its code. */
-  public Link<?> link(int edge) {
-    return link(plan.edges().get(edge));
-  }
-
-  private <T> Link<T> link(JobPlan.Edge<T> edge) {
-    return new Link<>(edge(edge), edge.serializer(), edge.keyBy());
-  }
-
   /** Returns whether the receiver of an edge may join the operator chain of the sender. */
   public boolean isChained(int edge) {
     return plan.edges().get(edge).isChained();
@@ -120,13 +101,5 @@ public final class JobDefinition {
   /** Returns whether the job has called {@link JobBuilder#recordsNeverChange}. */
   public boolean recordsNeverChange() {
     return plan.recordsNeverChange();
-  }
-
-  /**
-   * Returns the id of the side output at which an edge begins, or an empty string for the main
-   * output.
-   */
-  public String sideOf(int edge) {
-    return plan.edges().get(edge).side();
   }
 }

@@ -167,25 +167,4 @@ public interface KeyedContext extends TaskContext {
   default Timers eventTimers() {
     throw new UnsupportedOperationException("this context has no event time");
   }
-
-  /**
-   * The former name of {@link #value(String, Serializer, Ttl)}.
-   *
-   * @deprecated use {@link #value(String, Serializer, Ttl)}
-   */
-  @Deprecated(since = "0.4.0")
-  default <V> ValueState<V> value(String name, Serializer<V> serializer, Expiry expiry) {
-    return value(name, serializer, expiry.ttl());
-  }
-
-  /**
-   * The former name of {@link #map(String, Serializer, Serializer, Ttl)}.
-   *
-   * @deprecated use {@link #map(String, Serializer, Serializer, Ttl)}
-   */
-  @Deprecated(since = "0.4.0")
-  default <M, V> MapState<M, V> map(
-      String name, Serializer<M> keySerializer, Serializer<V> serializer, Expiry expiry) {
-    return map(name, keySerializer, serializer, expiry.ttl());
-  }
 }

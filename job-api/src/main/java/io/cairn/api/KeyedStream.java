@@ -314,18 +314,6 @@ public final class KeyedStream<K, T> {
         records.serializer());
   }
 
-  /**
-   * The former name of {@link #deduplicate}. As in earlier releases, it uses event time only if
-   * this stream has a timestamp function of its own. If the records merely inherit their timestamps
-   * from upstream, it uses processing time.
-   *
-   * @deprecated use {@link #deduplicate}
-   */
-  @Deprecated(since = "0.4.0")
-  public Stream<T> first(String id, int parallelism, Duration within) {
-    return deduplicate(id, parallelism, within, records.at().isPresent());
-  }
-
   /** Does the same as {@link Stream#processBroadcast}, with keyed state. */
   public <B, R> Stream<R> processBroadcast(
       String id,

@@ -21,10 +21,7 @@ public sealed interface OperatorCode {
 
     <T> X sink(OfSink<T> sink);
 
-    /** This case has a default so that the implementations of earlier releases still compile. */
-    default X bare(OfBare bare) {
-      throw new UnsupportedOperationException(getClass().getName() + " handles no bare operators");
-    }
+    X bare(OfBare bare);
   }
 
   /** The code of a source. */

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the record type
  */
-public final class Stream<T> extends FormerStreamMethods<T> {
+public final class Stream<T> {
   private final JobBuilder job;
   private final List<Origin<T>> origins;
   private final Optional<Partitioning> partitioning;
@@ -468,10 +468,5 @@ public final class Stream<T> extends FormerStreamMethods<T> {
 
   Optional<KeyBy<T, ?>> keyBy() {
     return keyBy;
-  }
-
-  @Override
-  Stream<T> self() {
-    return this;
   }
 }

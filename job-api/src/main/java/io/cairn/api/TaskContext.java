@@ -174,8 +174,7 @@ public interface TaskContext {
    * @param id an id that stays the same over restarts, such as the name of a partition
    */
   default InputSplit inputSplit(String id) {
-    // Implementations written for an earlier release override only the deprecated method.
-    return inputPart(id);
+    return InputSplit.untimed();
   }
 
   /** Returns the timestamps of a source's records, if the job has given the source watermarks. */
@@ -193,11 +192,9 @@ public interface TaskContext {
    * @param name a name that stays the same in later versions of the job, and matches {@code
    *     [a-z0-9][a-z0-9_-]{0,63}}
    */
-  @SuppressWarnings("deprecation")
   default <V> OperatorState<V> operatorState(
       String name, Serializer<V> serializer, OperatorState.Redistribution redistribution) {
-    // Implementations written for an earlier release override only the deprecated method.
-    return taskList(name, serializer, TaskList.Sharing.of(redistribution));
+    throw new UnsupportedOperationException("this context keeps no operator state: " + name);
   }
 
   /**
@@ -252,25 +249,4 @@ public interface TaskContext {
    * @throws IOException if the store cannot be reached
    */
   BlobStore openBlobStore(URI root) throws IOException;
-
-  /**
-   * The former name of {@link #inputSplit}.
-   *
-   * @deprecated use {@link #inputSplit}
-   */
-  @Deprecated(since = "0.4.0")
-  default InputPart inputPart(String id) {
-    return InputPart.untimed();
-  }
-
-  /**
-   * The former name of {@link #operatorState}.
-   *
-   * @deprecated use {@link #operatorState}
-   */
-  @Deprecated(since = "0.4.0")
-  default <V> TaskList<V> taskList(
-      String name, Serializer<V> serializer, TaskList.Sharing sharing) {
-    throw new UnsupportedOperationException("this context keeps no operator state: " + name);
-  }
 }

@@ -13,14 +13,6 @@ package io.cairn.api;
 public interface Timers {
 
   /**
-   * The former limit on the number of timers of a task.
-   *
-   * @deprecated only the disk limits the number of timers
-   */
-  @Deprecated(since = "0.3.0")
-  int MAX_PER_TASK = 1_000_000;
-
-  /**
    * Sets a timer for the current key. {@link KeyedOperator#onTimer(Object, long, Output)} is called
    * once, at this time or soon after it. Setting the same time again changes nothing.
    *

@@ -167,14 +167,4 @@ public final class WindowedStream<K, T> {
   public Stream<T> reduce(String id, BinaryOperator<T> function) {
     return reduce(id, records.records().job().defaultParallelism(), function);
   }
-
-  /**
-   * The former name of {@link #allowedLateness}.
-   *
-   * @deprecated use {@link #allowedLateness}
-   */
-  @Deprecated(since = "0.4.0")
-  public WindowedStream<K, T> lateFor(Duration after) {
-    return allowedLateness(after);
-  }
 }

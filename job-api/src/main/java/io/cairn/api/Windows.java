@@ -295,24 +295,4 @@ public final class Windows {
         ? pane.end() == end
         : pane.start() < end && pane.start() >= end - sizeMillis;
   }
-
-  /**
-   * The former name of {@link #tumbling}.
-   *
-   * @deprecated use {@link #tumbling}
-   */
-  @Deprecated(since = "0.4.0")
-  public static Windows every(Duration size) {
-    return tumbling(size);
-  }
-
-  /**
-   * The former name of {@link #processingTime}.
-   *
-   * @deprecated use {@link #processingTime}
-   */
-  @Deprecated(since = "0.4.0")
-  public Windows byClock() {
-    return processingTime();
-  }
 }

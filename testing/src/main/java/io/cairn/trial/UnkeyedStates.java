@@ -2,7 +2,6 @@ package io.cairn.trial;
 
 import io.cairn.api.OperatorState;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -17,13 +16,9 @@ final class UnkeyedStates implements Probe {
   private final Set<String> withSnapshot = ConcurrentHashMap.newKeySet();
 
   @Override
-  @SuppressWarnings("deprecation") // jobs may still call taskList
   public void declaring(Task task, TaskContext context, String method, Object[] arguments) {
-    if (method.equals("operatorState") || method.equals("taskList")) {
-      OperatorState.Redistribution how =
-          arguments[2] instanceof TaskList.Sharing sharing
-              ? sharing.redistribution()
-              : (OperatorState.Redistribution) arguments[2];
+    if (method.equals("operatorState")) {
+      OperatorState.Redistribution how = (OperatorState.Redistribution) arguments[2];
       lists.merge(
           task.operator(),
           "its operator state '%s' is %s".formatted(arguments[0], describe(how)),

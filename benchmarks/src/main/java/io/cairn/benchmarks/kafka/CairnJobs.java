@@ -8,7 +8,6 @@ import io.cairn.api.Sink;
 import io.cairn.api.Source;
 import io.cairn.api.TaskContext;
 import io.cairn.api.generator.GeneratorSource;
-import io.cairn.formats.MessageForm;
 import io.cairn.formats.Messages;
 import io.cairn.kafka.Kafka;
 import io.cairn.local.LocalJob;
@@ -16,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Reads and writes Kafka topics with Cairn jobs. The jobs run in this process and take a checkpoint
@@ -29,13 +27,6 @@ final class CairnJobs {
 
   CairnJobs(String address) {
     this.kafka = Kafka.at(address);
-  }
-
-  // This method uses the deprecated name of Messages.bytes, because bin/bench release also runs
-  // this class with the jars of release 0.3.0. Those jars lack the newer name.
-  @SuppressWarnings("deprecation")
-  private static Supplier<MessageForm<byte[]>> rawMessages() {
-    return Messages.octets();
   }
 
   /** A sink that counts the messages and measures their rate. */
@@ -77,7 +68,8 @@ final class CairnJobs {
     Job job =
         (define, arguments) ->
             define
-                .source("in", 1, kafka.source(topic, rawMessages()).untilNow(), Serializers.bytes())
+                .source(
+                    "in", 1, kafka.source(topic, Messages.bytes()).untilNow(), Serializers.bytes())
                 .sink("count", 1, () -> counting);
     LocalJob.run(job, Map.of());
     return counting.perSecond();
@@ -107,7 +99,7 @@ final class CairnJobs {
         (define, arguments) ->
             define
                 .source("numbers", 1, () -> source, Serializers.bytes())
-                .sink("out", 1, kafka.sink(topic, rawMessages())),
+                .sink("out", 1, kafka.sink(topic, Messages.bytes())),
         Map.of());
     return source;
   }

@@ -98,9 +98,6 @@ final class CairnNexmark {
     };
   }
 
-  // This method uses the deprecated API, because bin/bench release also runs this class with the
-  // jars of an older release. Those jars lack the newer methods.
-  @SuppressWarnings("deprecation")
   private static Stream<Event> events(JobBuilder builder, long count, Events events) {
     return builder
         .recordsNeverChange()
@@ -109,7 +106,7 @@ final class CairnNexmark {
             PARALLELISM,
             () -> new GeneratorSource<>(events::event, count, 0),
             records(Event.class))
-        .timedMillis(Event::at, Duration.ZERO);
+        .withWatermarksMillis(Event::at, Duration.ZERO);
   }
 
   private static <R> void counted(Stream<R> results) {

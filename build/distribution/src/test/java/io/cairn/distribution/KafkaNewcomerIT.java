@@ -90,8 +90,7 @@ class KafkaNewcomerIT {
       }
     }
     Path pom = project.resolve("pom.xml");
-    // Projects that were made with 0.3.0 or earlier name the test kit like this, and must build.
-    String text = Files.readString(pom).replace("cairn-testing", "cairn-task-agent");
+    String text = Files.readString(pom);
     int place = text.lastIndexOf("  </dependencies>\n\n  <build>");
     assertTrue(place > 0, text);
     Files.writeString(

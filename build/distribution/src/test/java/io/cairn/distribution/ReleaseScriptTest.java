@@ -72,6 +72,7 @@ class ReleaseScriptTest {
     write("CHANGELOG.md", CHANGELOG);
     write(LIST, "# No release yet.\n");
     write("build/releases/api/7.8.0.jar", "");
+    write("build/releases/intended-breaks.txt", "# breaks\none\n");
     write(".ci/run", "#!/bin/sh\necho run >>\"$CALLS\"\n");
     write(".ci/full", "#!/bin/sh\necho full >>\"$CALLS\"\n");
     write("../fakes/mvn", MAVEN);
@@ -107,6 +108,7 @@ class ReleaseScriptTest {
         "7.9.0 " + shell("git rev-parse v7.9.0^{commit}") + " " + FormatLevel.NEWEST,
         shell("tail -n 1 " + LIST));
     assertEquals("signatures", shell("git show HEAD:build/releases/api/7.9.0.jar"));
+    assertEquals("7.9.0.jar", shell("git ls-tree --name-only HEAD:build/releases/api"));
     assertEquals(
         "cairn-7.9.0.tar.gz: OK\ncairn-7.9.0-slim.tar.gz: OK\nNew.",
         shell("cd target/release-7.9.0 && sha256sum --check SHA256SUMS && cat NOTES.md"));

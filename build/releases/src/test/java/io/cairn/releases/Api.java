@@ -117,6 +117,16 @@ final class Api {
     attributes.removeIf(attribute -> !KEPT_ATTRIBUTES.contains(attribute.getName()));
   }
 
+  /** Removes the deprecated classes and members, which the manual has not shown. */
+  Api withoutDeprecated() {
+    classes.values().removeIf(type -> type.getAttribute("Deprecated") != null);
+    for (ClassFile type : classes.values()) {
+      type.getFields().removeIf(field -> field.getAttribute("Deprecated") != null);
+      type.getMethods().removeIf(method -> method.getAttribute("Deprecated") != null);
+    }
+    return this;
+  }
+
   /** Returns the public classes, and the others from which these inherit. */
   private SortedSet<String> visible() {
     SortedSet<String> visible = new TreeSet<>();

@@ -11,7 +11,7 @@ import javassist.bytecode.ClassFile;
 import javassist.bytecode.MethodInfo;
 import org.junit.jupiter.api.Test;
 
-/** The comparison finds breaks that are planted in the real API, against the real baselines. */
+/** The comparison finds breaks that are planted in the real API, against the real baseline. */
 class PlantedBreaksTest {
   @Test
   void aClassThatIsHiddenIsFoundInEveryArtifact() throws IOException {
@@ -31,9 +31,8 @@ class PlantedBreaksTest {
       ClassFile type = api.type(name);
       type.setAccessFlags(AccessFlag.setPackage(type.getAccessFlags()));
     }
-    List<Release> releases = Release.all();
 
-    List<String> found = breaks(releases.get(releases.size() - 1), api);
+    List<String> found = breaks(Release.last(), api);
 
     assertEquals(
         List.of(),
@@ -42,7 +41,7 @@ class PlantedBreaksTest {
   }
 
   @Test
-  void aRemovedMethodAndOneMoreToImplementAreFoundAgainstEveryRelease() throws IOException {
+  void aRemovedMethodAndOneMoreToImplementAreFound() throws IOException {
     Api api = Api.current();
     api.type("io.cairn.api.Serializers")
         .getMethods()
@@ -52,15 +51,13 @@ class PlantedBreaksTest {
     added.setAccessFlags(AccessFlag.PUBLIC | AccessFlag.ABSTRACT);
     job.addMethod2(added);
 
-    for (Release release : Release.all()) {
-      List<String> found = breaks(release, api);
-      assertTrue(
-          found.containsAll(
-              List.of(
-                  "io.cairn.api.Serializers.string(): METHOD_REMOVED",
-                  "io.cairn.api.Job.planted(): METHOD_ADDED_TO_INTERFACE")),
-          () -> release + ": " + found);
-    }
+    List<String> found = breaks(Release.last(), api);
+    assertTrue(
+        found.containsAll(
+            List.of(
+                "io.cairn.api.Serializers.string(): METHOD_REMOVED",
+                "io.cairn.api.Job.planted(): METHOD_ADDED_TO_INTERFACE")),
+        found::toString);
   }
 
   @Test

@@ -3,23 +3,23 @@ package io.cairn.releases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A release that has users: one line of {@code releases.txt}. */
 record Release(String version) {
-  /** The directory with one jar for each release. */
+  /** The directory with the jar of the last release. */
   static final Path BASELINES = Path.of("api");
 
   private static final Pattern LINE = Pattern.compile("(\\d+\\.\\d+\\.\\d+) [0-9a-f]{40} \\d+");
 
-  /** Returns the releases, oldest first. */
-  static List<Release> all() throws IOException {
+  /** Returns the last release, whose jobs must keep working. */
+  static Release last() throws IOException {
     return Files.readAllLines(Path.of("releases.txt")).stream()
         .filter(line -> !line.startsWith("#"))
         .map(Release::parse)
-        .toList();
+        .reduce((older, newer) -> newer)
+        .orElseThrow();
   }
 
   private static Release parse(String line) {

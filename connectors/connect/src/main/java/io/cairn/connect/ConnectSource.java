@@ -232,10 +232,8 @@ final class ConnectSource<T> implements Source<T>, Preflight {
     }
     if (age > OLDEST_PROOF_NANOS) {
       now.split().pause(true);
-    } else if (now.formatLevel() >= SinceLevel.CONNECT_OFFSET_ENTRIES) {
-      now.split().idle(age);
     } else {
-      now.split().idle();
+      now.split().idle(age);
     }
   }
 

@@ -141,14 +141,4 @@ public final class Avro<T extends Record> implements FileFormat<T>, TypedInput<T
       record.write(value, out);
     }
   }
-
-  /**
-   * The former name of {@link #columnName}.
-   *
-   * @deprecated use {@link #columnName}
-   */
-  @Deprecated(since = "0.4.0")
-  public Avro<T> title(String component, String columnName) {
-    return columnName(component, columnName);
-  }
 }

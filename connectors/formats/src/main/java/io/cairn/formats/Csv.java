@@ -226,24 +226,4 @@ public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T>
     boolean marksNull = style.hasHeader() && style.quotes();
     return new CsvOutput<>(mapping, style, marksNull, nested, bytes);
   }
-
-  /**
-   * The former name of {@link #columnName}.
-   *
-   * @deprecated use {@link #columnName}
-   */
-  @Deprecated(since = "0.4.0")
-  public Csv<T> title(String component, String columnName) {
-    return columnName(component, columnName);
-  }
-
-  /**
-   * The former name of {@link #withoutHeader}.
-   *
-   * @deprecated use {@link #withoutHeader}
-   */
-  @Deprecated(since = "0.4.0")
-  public Csv<T> withoutTitles() {
-    return withoutHeader();
-  }
 }

@@ -101,14 +101,4 @@ public final class JsonLines<T extends Record> implements FileFormat<T>, TypedIn
       }
     };
   }
-
-  /**
-   * The former name of {@link #columnName}.
-   *
-   * @deprecated use {@link #columnName}
-   */
-  @Deprecated(since = "0.4.0")
-  public JsonLines<T> title(String component, String columnName) {
-    return columnName(component, columnName);
-  }
 }

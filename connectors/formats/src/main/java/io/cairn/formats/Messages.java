@@ -109,14 +109,4 @@ public final class Messages {
         };
     return () -> form;
   }
-
-  /**
-   * The former name of {@link #bytes}.
-   *
-   * @deprecated use {@link #bytes}
-   */
-  @Deprecated(since = "0.4.0")
-  public static Supplier<MessageForm<byte[]>> octets() {
-    return bytes();
-  }
 }

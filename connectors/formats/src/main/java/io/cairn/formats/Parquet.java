@@ -103,14 +103,4 @@ public final class Parquet<T extends Record> implements FileFormat<T>, TypedInpu
   RecordWriter<T> begin(OutputStream bytes, int groupRows) throws IOException {
     return new ParquetRows<>(mapping, bytes, groupRows);
   }
-
-  /**
-   * The former name of {@link #columnName}.
-   *
-   * @deprecated use {@link #columnName}
-   */
-  @Deprecated(since = "0.4.0")
-  public Parquet<T> title(String component, String columnName) {
-    return columnName(component, columnName);
-  }
 }

@@ -9,7 +9,6 @@ import io.cairn.api.DeadLetter;
 import io.cairn.api.Output;
 import io.cairn.api.TaskContext;
 import io.cairn.api.TaskMetrics;
-import io.cairn.api.files.BrokenLine;
 import io.cairn.formats.RegistryException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
@@ -31,7 +30,6 @@ import org.slf4j.LoggerFactory;
  * failures and logs show only the exception's class name. The text of a {@link BadRecordException}
  * is safe, and is shown everywhere.
  */
-@SuppressWarnings("deprecation") // supports the former ways to handle bad records
 final class MessageReader<T> {
   private static final Logger log = LoggerFactory.getLogger(MessageReader.class);
 
@@ -66,7 +64,7 @@ final class MessageReader<T> {
     this.refusesTombstones = form instanceof ValueReading && input.refusesTombstones();
     this.operator = context.operatorId();
     BadRecordPolicy chosen = input.policy(context.hasDeadLetterSink());
-    boolean hasDestination = input.side().isPresent() || context.hasDeadLetterSink();
+    boolean hasDestination = context.hasDeadLetterSink();
     if (chosen.action() == BadRecordPolicy.Action.DEAD_LETTER && !hasDestination) {
       throw new IllegalArgumentException(
           "source '%s' has no destination for its dead letters; add job.deadLetters(…)"
@@ -142,16 +140,13 @@ final class MessageReader<T> {
       byte[] value = message.value() == null ? new byte[0] : message.value();
       String text = textOf(value);
       String whole = why.getMessage() == null ? why.toString() : why.getMessage();
-      if (input.side().isPresent()) {
-        out.emit(input.side().get(), new BrokenLine(place, message.offset(), text, whole));
-      } else {
-        String position =
-            "topic %s, partition %d, offset %d"
-                .formatted(message.topic(), message.partition(), message.offset());
-        out.emit(
-            DeadLetter.OUTPUT,
-            new DeadLetter(DeadLetter.Kind.BROKEN, operator, position, text, whole));
-      }
+
+      String position =
+          "topic %s, partition %d, offset %d"
+              .formatted(message.topic(), message.partition(), message.offset());
+      out.emit(
+          DeadLetter.OUTPUT,
+          new DeadLetter(DeadLetter.Kind.BROKEN, operator, position, text, whole));
     } else {
       log.debug("{}: {}; it is skipped", place, reason);
     }

@@ -1,7 +1,6 @@
 package io.cairn.kafka;
 
 import io.cairn.api.InputSplit;
-import io.cairn.api.SinceLevel;
 import io.cairn.api.TaskContext;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -41,7 +40,6 @@ final class Partitions {
   private static final long FRESH_PROOF_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final TaskContext context;
-  private final boolean reportsAge;
   private final EndOffsets ends;
   private final Map<TopicPartition, Reading> own = new LinkedHashMap<>();
   private @Nullable InputSplit placeholder;
@@ -89,7 +87,6 @@ final class Partitions {
 
   Partitions(TaskContext context, EndOffsets ends) {
     this.context = context;
-    this.reportsAge = context.formatLevel() >= SinceLevel.IDLE_MARKERS;
     this.ends = ends;
   }
 
@@ -159,7 +156,7 @@ final class Partitions {
   }
 
   private void report(InputSplit split, long proofAgeNanos) {
-    if (reportsAge && proofAgeNanos < AGED_PROOF_NANOS) {
+    if (proofAgeNanos < AGED_PROOF_NANOS) {
       split.idle(proofAgeNanos);
     } else if (proofAgeNanos < FRESH_PROOF_NANOS) {
       split.idle();

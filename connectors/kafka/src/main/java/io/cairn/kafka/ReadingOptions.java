@@ -1,66 +1,31 @@
 package io.cairn.kafka;
 
 import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.Internal;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
- * Holds additional options of a {@link TopicInput}. {@code TopicInput} is a Java record, so adding
- * components to it would change its public constructor, which compiled jobs may call. Instead, the
- * options are stored in the existing component {@code form}: an object of this class takes the
- * place of the original supplier, and wraps it. This class is immutable.
+ * What a {@link TopicInput} does about messages that are bad or missing.
  *
- * @param badRecords the policy for bad messages. If it is present, {@link TopicInput#broken} is
- *     ignored.
- * @param brokenIsChosen whether the job has set {@link TopicInput#broken} itself. This
- *     distinguishes an explicit {@code FAIL} from the default.
+ * @param badRecords the policy for bad messages, or nothing for the default
  * @param ignoresTombstones whether messages without a value are skipped, regardless of the policy
  * @param failsOnDataLoss whether the task fails if Kafka has lost the messages that the job's
  *     offsets refer to
  */
-record ReadingOptions<T>(
-    Supplier<? extends TopicInput.Reading<T>> form,
-    Optional<BadRecordPolicy> badRecords,
-    boolean brokenIsChosen,
-    boolean ignoresTombstones,
-    boolean failsOnDataLoss)
-    implements Supplier<TopicInput.Reading<T>> {
+@Internal
+public record ReadingOptions(
+    Optional<BadRecordPolicy> badRecords, boolean ignoresTombstones, boolean failsOnDataLoss) {
+  static final ReadingOptions USUAL = new ReadingOptions(Optional.empty(), false, true);
 
-  /** Returns the options that this form carries, or the defaults if it carries none. */
-  // A ReadingOptions that supplies Reading<T> is a ReadingOptions<T>.
-  @SuppressWarnings("unchecked")
-  static <T> ReadingOptions<T> of(Supplier<? extends TopicInput.Reading<T>> form) {
-    Object given = form;
-    return given instanceof ReadingOptions<?>
-        ? (ReadingOptions<T>) given
-        : new ReadingOptions<>(form, Optional.empty(), false, false, true);
+  ReadingOptions onBadRecord(BadRecordPolicy policy) {
+    return new ReadingOptions(Optional.of(policy), ignoresTombstones, failsOnDataLoss);
   }
 
-  <R> ReadingOptions<R> reading(Supplier<? extends TopicInput.Reading<R>> other) {
-    return new ReadingOptions<>(
-        other, badRecords, brokenIsChosen, ignoresTombstones, failsOnDataLoss);
+  ReadingOptions ignoreTombstones() {
+    return new ReadingOptions(badRecords, true, failsOnDataLoss);
   }
 
-  ReadingOptions<T> onBadRecord(BadRecordPolicy policy) {
-    return new ReadingOptions<>(
-        form, Optional.of(policy), brokenIsChosen, ignoresTombstones, failsOnDataLoss);
-  }
-
-  /** Returns options in which {@link TopicInput#broken} decides about bad messages. */
-  ReadingOptions<T> onBrokenMessage() {
-    return new ReadingOptions<>(form, Optional.empty(), true, ignoresTombstones, failsOnDataLoss);
-  }
-
-  ReadingOptions<T> ignoreTombstones() {
-    return new ReadingOptions<>(form, badRecords, brokenIsChosen, true, failsOnDataLoss);
-  }
-
-  ReadingOptions<T> failOnDataLoss(boolean fails) {
-    return new ReadingOptions<>(form, badRecords, brokenIsChosen, ignoresTombstones, fails);
-  }
-
-  @Override
-  public TopicInput.Reading<T> get() {
-    return form.get();
+  ReadingOptions failOnDataLoss(boolean fails) {
+    return new ReadingOptions(badRecords, ignoresTombstones, fails);
   }
 }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.BadRecords;
-import io.cairn.api.SinceLevel;
 import io.cairn.api.TaskContext;
 import io.cairn.formats.RegistryException;
 import java.io.IOException;
@@ -105,11 +104,6 @@ final class Staging<T> {
             + (stack.length == 0 ? "" : " at " + stack[0]);
     // Failing here keeps the record out of the checkpoint, so corrected code will receive it again.
     new BadRecords(task, policy, true).check(position(task, records), reason, 1);
-    if (task.formatLevel() < SinceLevel.KAFKA_STAND_INS) {
-      throw new IllegalStateException(
-          "bad record at %s: %s; it can be skipped only after the cluster's upgrade is complete"
-              .formatted(position(task, records), reason));
-    }
     return new Message(
         STAND_IN,
         Message.ANY,

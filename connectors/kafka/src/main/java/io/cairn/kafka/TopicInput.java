@@ -3,11 +3,8 @@ package io.cairn.kafka;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.BadRecords;
 import io.cairn.api.Serializer;
-import io.cairn.api.SideOutput;
 import io.cairn.api.Source;
 import io.cairn.api.TypedInput;
-import io.cairn.api.files.BrokenLine;
-import io.cairn.api.files.BrokenLines;
 import io.cairn.formats.MessageForm;
 import java.util.List;
 import java.util.Optional;
@@ -38,11 +35,9 @@ import org.jspecify.annotations.Nullable;
  *     empty string for none
  * @param ends whether the input is bounded, so that only the messages that exist when the job
  *     starts are read
- * @param broken what {@link #onBrokenMessage} has chosen for bad messages
- * @param side the side output that {@link #brokenMessagesTo} has chosen for bad messages, if any
+ * @param options what happens if messages are bad or missing
  * @param <T> the record type
  */
-@SuppressWarnings("deprecation") // supports the former ways to handle bad records
 public record TopicInput<T>(
     Kafka kafka,
     Pattern topics,
@@ -51,8 +46,7 @@ public record TopicInput<T>(
     Start start,
     String group,
     boolean ends,
-    BrokenLines broken,
-    Optional<SideOutput<BrokenLine>> side)
+    ReadingOptions options)
     implements Supplier<Source<T>>, TypedInput<T> {
 
   /**
@@ -89,21 +83,15 @@ public record TopicInput<T>(
         Start.earliest(),
         "",
         false,
-        BrokenLines.FAIL,
-        Optional.empty());
+        ReadingOptions.USUAL);
   }
 
-  private ReadingOptions<T> options() {
-    return ReadingOptions.of(form);
-  }
-
-  private <R> TopicInput<R> with(ReadingOptions<R> options) {
-    return new TopicInput<>(kafka, topics, named, options, start, group, ends, broken, side);
+  private TopicInput<T> with(ReadingOptions changed) {
+    return new TopicInput<>(kafka, topics, named, form, start, group, ends, changed);
   }
 
   private TopicInput<T> named(List<String> names) {
-    return new TopicInput<>(
-        kafka, topics, List.copyOf(names), form, start, group, ends, broken, side);
+    return new TopicInput<>(kafka, topics, List.copyOf(names), form, start, group, ends, options);
   }
 
   /**
@@ -111,12 +99,12 @@ public record TopicInput<T>(
    * job must then name the record type, unless the supplier implements {@link TypedInput}.
    */
   public <R> TopicInput<R> reading(Supplier<? extends Reading<R>> reading) {
-    return with(options().reading(reading));
+    return new TopicInput<>(kafka, topics, named, reading, start, group, ends, options);
   }
 
   /** Sets where a job without a checkpoint begins to read. The default is the oldest message. */
   public TopicInput<T> from(Start begin) {
-    return new TopicInput<>(kafka, topics, named, form, begin, group, ends, broken, side);
+    return new TopicInput<>(kafka, topics, named, form, begin, group, ends, options);
   }
 
   /**
@@ -124,46 +112,21 @@ public record TopicInput<T>(
    * show the job's lag.
    */
   public TopicInput<T> group(String name) {
-    return new TopicInput<>(kafka, topics, named, form, start, name, ends, broken, side);
+    return new TopicInput<>(kafka, topics, named, form, start, name, ends, options);
   }
 
   /** Makes the input bounded: it ends with the messages that exist when the job starts. */
   public TopicInput<T> untilNow() {
-    return new TopicInput<>(kafka, topics, named, form, start, group, true, broken, side);
-  }
-
-  /**
-   * Chooses whether a bad message fails the task or is skipped. Any number of messages may be
-   * skipped. Prefer {@link #onBadRecord}, which can also set a limit.
-   *
-   * @deprecated use {@link #onBadRecord}
-   */
-  @Deprecated(since = "0.4.0")
-  public TopicInput<T> onBrokenMessage(BrokenLines policy) {
-    ReadingOptions<T> options = options().onBrokenMessage();
-    return new TopicInput<>(kafka, topics, named, options, start, group, ends, policy, side);
-  }
-
-  /**
-   * Sends bad messages to a side output instead of the job's dead-letter sink. There is no limit on
-   * their number unless {@link #onBadRecord} sets one. Each {@link BrokenLine} has the message's
-   * topic and partition in place of a file name, and the message's offset as its position.
-   *
-   * @deprecated use {@link io.cairn.api.JobBuilder#deadLetters}
-   */
-  @Deprecated(since = "0.4.0")
-  public TopicInput<T> brokenMessagesTo(SideOutput<BrokenLine> output) {
-    return new TopicInput<>(
-        kafka, topics, named, form, start, group, ends, BrokenLines.SKIP, Optional.of(output));
+    return new TopicInput<>(kafka, topics, named, form, start, group, true, options);
   }
 
   /**
    * Chooses what happens to a bad message. Once a policy is chosen, a tombstone (a message without
    * a value) is a bad message too, unless you call {@link #ignoreTombstones}. The policy {@link
-   * BadRecordPolicy#deadLetter} needs the job's dead-letter sink or {@link #brokenMessagesTo}.
+   * BadRecordPolicy#deadLetter} needs the job's dead-letter sink.
    */
   public TopicInput<T> onBadRecord(BadRecordPolicy policy) {
-    return with(options().onBadRecord(policy));
+    return with(options.onBadRecord(policy));
   }
 
   /**
@@ -171,7 +134,7 @@ public record TopicInput<T>(
    * default as long as the job has chosen no policy for the bad messages of this source.
    */
   public TopicInput<T> ignoreTombstones() {
-    return with(options().ignoreTombstones());
+    return with(options.ignoreTombstones());
   }
 
   /**
@@ -181,7 +144,7 @@ public record TopicInput<T>(
    * with the first unread message that Kafka still has.
    */
   public TopicInput<T> failOnDataLoss(boolean fails) {
-    return with(options().failOnDataLoss(fails));
+    return with(options.failOnDataLoss(fails));
   }
 
   /** Returns whether the source reads the topic with this name. */
@@ -192,19 +155,12 @@ public record TopicInput<T>(
   }
 
   boolean failsOnDataLoss() {
-    return options().failsOnDataLoss();
+    return options.failsOnDataLoss();
   }
 
   /** Returns the policy that the job's code has chosen, or the default if it has chosen none. */
   BadRecordPolicy policy(boolean hasDeadLetterSink) {
-    if (options().badRecords().isPresent()) {
-      return options().badRecords().get();
-    }
-    if (broken == BrokenLines.FAIL) {
-      return BadRecords.defaultPolicy(hasDeadLetterSink && !options().brokenIsChosen());
-    }
-    return (side.isPresent() ? BadRecordPolicy.deadLetter() : BadRecordPolicy.skip())
-        .upTo(Long.MAX_VALUE);
+    return options.badRecords().orElse(BadRecords.defaultPolicy(hasDeadLetterSink));
   }
 
   /**
@@ -212,8 +168,7 @@ public record TopicInput<T>(
    * that a job without a policy for bad messages can read a compacted topic.
    */
   boolean refusesTombstones() {
-    return !options().ignoresTombstones()
-        && (options().badRecords().isPresent() || broken == BrokenLines.SKIP);
+    return !options.ignoresTombstones() && options.badRecords().isPresent();
   }
 
   /** Creates the source for one instance. */
@@ -225,7 +180,7 @@ public record TopicInput<T>(
   /** Returns the serializer of the records, if {@link #form} declares their type. */
   @Override
   public Optional<Serializer<T>> recordSerializer() {
-    return serializerOf(options().form());
+    return serializerOf(form);
   }
 
   /**

@@ -226,14 +226,4 @@ public record TopicOutput<T>(
   public void remove() throws Exception {
     new TrialTopic(kafka, place).remove();
   }
-
-  /**
-   * The former name of {@link #keyBytes}.
-   *
-   * @deprecated use {@link #keyBytes}
-   */
-  @Deprecated(since = "0.4.0")
-  public TopicOutput<T> keyOctets(Function<? super T, byte[]> key) {
-    return keyBytes(key);
-  }
 }

@@ -12,9 +12,6 @@ import ch.qos.logback.core.read.ListAppender;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.Job;
 import io.cairn.api.Serializers;
-import io.cairn.api.SideOutput;
-import io.cairn.api.files.BrokenLine;
-import io.cairn.api.files.BrokenLines;
 import io.cairn.api.generator.GeneratorSource;
 import io.cairn.formats.Messages;
 import io.cairn.local.LocalJob;
@@ -45,7 +42,6 @@ import org.slf4j.LoggerFactory;
 
 /** Against a real broker, by what others write and read. */
 @Tag("slow")
-@SuppressWarnings("deprecation") // also tests the former ways to handle bad records
 class KafkaIT {
   @TempDir static Path directory;
   private static KafkaServer server;
@@ -137,24 +133,18 @@ class KafkaIT {
         "the trial", () -> !topics.admin().listTopics().names().get().toString().contains("trial"));
   }
 
-  private static final SideOutput<BrokenLine> BROKEN =
-      new SideOutput<>("broken", Serializers.records(BrokenLine.class));
-
   @Test
   void saysWhichMessageCannotBeRead() throws Exception {
     topics.make("broken", 1);
     topics.make("good", 1);
-    topics.make("bad", 1);
     topics.write("broken", List.of("{\"id\": 1, \"article\": \"a\"}", "no object", "{\"id\": 2}"));
     TopicInput<Order> orders = kafka.source("broken", Messages.json(Order.class)).untilNow();
 
     Exception failed = assertThrows(Exception.class, () -> run(orders));
-    run(orders.onBrokenMessage(BrokenLines.SKIP));
-    run(orders.brokenMessagesTo(BROKEN));
+    run(orders.onBadRecord(BadRecordPolicy.skip()));
 
     assertTrue(failed.getMessage().contains("broken/0: the message at offset 1"), "" + failed);
-    assertEquals(4, topics.committed("good").size());
-    assertEquals(List.of("broken/0 1 no object"), topics.committed("bad"));
+    assertEquals(2, topics.committed("good").size());
   }
 
   record Trip(Instant started) {}
@@ -187,15 +177,6 @@ class KafkaIT {
         (job, arguments) -> {
           var read = job.source("orders", 1, orders, Serializers.records(Order.class));
           read.sink("good", 1, kafka.sink("good", Messages.json(Order.class)));
-          read.side(BROKEN)
-              .process(
-                  "text",
-                  1,
-                  () ->
-                      (line, out) ->
-                          out.emit(line.file() + " " + line.position() + " " + line.text()),
-                  Serializers.string())
-              .sink("bad", 1, kafka.sink("bad", Messages.text()));
         },
         Map.of());
   }

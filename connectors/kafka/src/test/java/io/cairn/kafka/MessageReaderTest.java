@@ -11,9 +11,6 @@ import com.sun.net.httpserver.HttpServer;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.DeadLetter;
 import io.cairn.api.Serializers;
-import io.cairn.api.SideOutput;
-import io.cairn.api.files.BrokenLine;
-import io.cairn.api.files.BrokenLines;
 import io.cairn.formats.Messages;
 import io.cairn.formats.RegistryException;
 import io.cairn.formats.SchemaRegistry;
@@ -27,15 +24,12 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@SuppressWarnings("deprecation") // also tests the former ways to handle bad records
 @Tag("slow")
 class MessageReaderTest {
   /** No test here connects to it. */
   private static final Kafka KAFKA = Kafka.at("unused");
 
   private static final TopicInput<Order> ORDERS = KAFKA.source("t", Messages.json(Order.class));
-  private static final SideOutput<BrokenLine> DEAD =
-      new SideOutput<>("dead", Serializers.records(BrokenLine.class));
 
   record Order(int id) {}
 
@@ -87,9 +81,9 @@ class MessageReaderTest {
   void aTombstoneFollowsAPolicyThatTheJobHasChosen() throws Exception {
     var strict = ORDERS.onBadRecord(BadRecordPolicy.fail());
     assertRefused(strict, "", "it has no value (a tombstone)");
+    var keeping = readInJobWithSink(ORDERS.onBadRecord(BadRecordPolicy.deadLetter()), "");
     assertEquals(
-        List.of(new BrokenLine("t/3", 0, "", "it has no value (a tombstone)")),
-        read(ORDERS.brokenMessagesTo(DEAD), "").deadLetters);
+        "it has no value (a tombstone)", ((DeadLetter) keeping.deadLetters.get(0)).reason());
 
     var filtering = strict.<Order>reading(() -> message -> null);
     for (var input : List.of(ORDERS, strict.ignoreTombstones(), filtering)) {
@@ -102,8 +96,7 @@ class MessageReaderTest {
     String[] many = SourceTopics.rows("bad", 0, 500).toArray(String[]::new);
     assertEquals(
         Map.of("bad_records", 500L, "kafka_broken_messages", 500L),
-        read(ORDERS.onBrokenMessage(BrokenLines.SKIP), many).counters);
-    assertEquals(500, read(ORDERS.brokenMessagesTo(DEAD), many).deadLetters.size());
+        read(ORDERS.onBadRecord(BadRecordPolicy.skip().upTo(Long.MAX_VALUE)), many).counters);
 
     var limited = ORDERS.onBadRecord(BadRecordPolicy.skip().upTo(2));
     assertEquals(List.of(new Order(1)), read(limited, "a", "b", "{\"id\":1}", "c", "d").read);
@@ -113,11 +106,15 @@ class MessageReaderTest {
 
   @Test
   void theCommandReplacesTheChoiceOfTheJob() throws Exception {
-    var strict = ORDERS.brokenMessagesTo(DEAD).onBadRecord(BadRecordPolicy.fail());
+    var strict = ORDERS.onBadRecord(BadRecordPolicy.fail());
     var skipping = read(strict, run(strict).commanded(BadRecordPolicy.skip()), "bad");
     assertEquals(List.of(), skipping.deadLetters);
-    var keeping = read(strict, run(strict).commanded(BadRecordPolicy.deadLetter()), "bad");
-    assertEquals("bad", ((BrokenLine) keeping.deadLetters.get(0)).text());
+    var keeping =
+        read(
+            strict,
+            run(strict).withDeadLetterSink().commanded(BadRecordPolicy.deadLetter()),
+            "bad");
+    assertEquals("bad", ((DeadLetter) keeping.deadLetters.get(0)).text());
   }
 
   @Test
@@ -151,19 +148,10 @@ class MessageReaderTest {
 
   @Test
   void aChoiceForTheSourceComesBeforeTheJobsDeadLetterSink() throws Exception {
-    for (var strict :
-        List.of(
-            ORDERS.onBadRecord(BadRecordPolicy.fail()), ORDERS.onBrokenMessage(BrokenLines.FAIL))) {
-      assertThrows(IllegalStateException.class, () -> readInJobWithSink(strict, "bad"));
-    }
-    for (var skipping :
-        List.of(
-            ORDERS.onBadRecord(BadRecordPolicy.skip()), ORDERS.onBrokenMessage(BrokenLines.SKIP))) {
-      assertEquals(List.of(), readInJobWithSink(skipping, "bad").deadLetters);
-    }
-    assertTrue(
-        readInJobWithSink(ORDERS.brokenMessagesTo(DEAD), "bad").deadLetters.get(0)
-            instanceof BrokenLine);
+    var strict = ORDERS.onBadRecord(BadRecordPolicy.fail());
+    assertThrows(IllegalStateException.class, () -> readInJobWithSink(strict, "bad"));
+    var skipping = ORDERS.onBadRecord(BadRecordPolicy.skip());
+    assertEquals(List.of(), readInJobWithSink(skipping, "bad").deadLetters);
     var limited = ORDERS.onBadRecord(BadRecordPolicy.deadLetter().upTo(2));
     assertEquals(2, readInJobWithSink(limited, "a", "b").deadLetters.size());
     assertThrows(IllegalStateException.class, () -> readInJobWithSink(limited, "a", "b", "c"));
@@ -197,8 +185,8 @@ class MessageReaderTest {
     server.start();
     try {
       var registry = SchemaRegistry.at("http://127.0.0.1:" + server.getAddress().getPort());
-      var input = KAFKA.source("t", registry.avro(Order.class)).brokenMessagesTo(DEAD);
-      var run = run(input);
+      var input = KAFKA.source("t", registry.avro(Order.class));
+      var run = run(input).withDeadLetterSink();
       var reader = new MessageReader<>(input, input.form().get(), run.context);
       var message = message(0, new byte[] {0, 0, 0, 0, 9, 2});
 

@@ -4,7 +4,6 @@ import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobBuilder;
 import io.cairn.api.JobDefinitionException;
-import io.cairn.api.bare.BareContext;
 import io.cairn.api.bare.BareGraph;
 import io.cairn.api.bare.BareTraits;
 import io.cairn.flink.adapter.control.ControlTask;
@@ -20,7 +19,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -43,12 +41,6 @@ public final class FlinkJob implements Job {
   }
 
   static void define(JobBuilder job, Plan plan, ClassLoader loader) {
-    if (Arrays.stream(BareContext.class.getMethods())
-        .noneMatch(method -> method.getName().equals("restoredJob"))) {
-      throw new JobDefinitionException(
-          "this runner for Flink needs agents of release 0.5.0 or later; upgrade them, or submit"
-              + " the job with the command of their release");
-    }
     BareGraph graph = job.keyGroups(plan.keyGroups()).bareGraph();
     BareGraph.Node control =
         graph
@@ -77,12 +69,8 @@ public final class FlinkJob implements Job {
 
   private static BareTraits controlTraits(Plan plan) {
     int slotGroup = plan.slotGroup(plan.vertices().get(0));
-    try {
-      return new BareTraits(
-          slotGroup, true, plan.restartsRegions(), describe(plan), plan.beginsAgain());
-    } catch (NoSuchMethodError e) { // The agent is of release 0.5.0.
-      return new BareTraits(slotGroup, true, plan.restartsRegions(), describe(plan));
-    }
+    return new BareTraits(
+        slotGroup, true, plan.restartsRegions(), describe(plan), plan.beginsAgain());
   }
 
   /** Describes the control task. {@code flink list} takes the job's name from this text. */

@@ -1,15 +1,12 @@
 package io.cairn.api.files;
 
+import io.cairn.api.Internal;
+
 /**
- * What a source does with a record that it cannot parse. New jobs use {@link
- * io.cairn.api.BadRecordPolicy} instead.
- *
- * @deprecated use {@link io.cairn.api.BadRecordPolicy}
+ * No job uses this type. The Kafka source of release 0.7.0, which is in jobs' jars, links to it.
  */
-@Deprecated(since = "0.4.0")
+@Internal
 public enum BrokenLines {
-  /** The record is skipped and counted. */
-  SKIP,
-  /** The task fails with a message that says where the record is. */
-  FAIL
+  FAIL,
+  SKIP
 }

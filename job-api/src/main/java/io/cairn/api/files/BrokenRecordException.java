@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
  * Thrown by a {@link RecordReader} for a record that it cannot parse. The message says what is
  * wrong with the record. It is cut to one short line, and control characters are replaced.
  */
-@SuppressWarnings("deprecation") // supports the former ways to handle bad records
 public final class BrokenRecordException extends Exception {
   private static final long serialVersionUID = 1L;
 
   private static final int MAX_CHARACTERS = 300;
+  private static final int MAX_RECORD_CHARACTERS = 10_000;
 
   private String text = "";
 
@@ -25,7 +25,7 @@ public final class BrokenRecordException extends Exception {
 
   /** Attaches the record's text as it is in the file, and returns this exception. */
   public BrokenRecordException in(String record) {
-    text = record.substring(0, Math.min(record.length(), BrokenLine.MAX_CHARACTERS));
+    text = record.substring(0, Math.min(record.length(), MAX_RECORD_CHARACTERS));
     return this;
   }
 

@@ -5,7 +5,6 @@ import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.BadRecords;
 import io.cairn.api.DeadLetter;
 import io.cairn.api.Output;
-import io.cairn.api.SideOutput;
 import io.cairn.api.TaskContext;
 import java.io.IOException;
 import java.util.Optional;
@@ -20,12 +19,10 @@ import org.slf4j.LoggerFactory;
  * <p>A policy that is set in the job's code applies only to single records. An unreadable file is
  * skipped only if a user has set a policy with {@code cairn job bad-records}.
  */
-@SuppressWarnings("deprecation") // supports the former ways to handle bad records
 final class BrokenRecords {
   private static final Logger log = LoggerFactory.getLogger(BrokenRecords.class);
 
   private final String operator;
-  private final Optional<SideOutput<BrokenLine>> side;
   private final BadRecords lines;
   private final BadRecords files;
   private long count;
@@ -46,9 +43,8 @@ final class BrokenRecords {
 
   BrokenRecords(FileReading<?> settings, TaskContext context) {
     this.operator = context.operatorId();
-    this.side = settings.badRecords().side();
-    BadRecordPolicy chosen = settings.badRecords().resolve(context.hasDeadLetterSink());
-    boolean hasDestination = side.isPresent() || context.hasDeadLetterSink();
+    boolean hasDestination = context.hasDeadLetterSink();
+    BadRecordPolicy chosen = settings.badRecords().orElse(BadRecords.defaultPolicy(hasDestination));
     if (chosen.action() == BadRecordPolicy.Action.DEAD_LETTER && !hasDestination) {
       throw new IllegalArgumentException(
           "source '%s' has no destination for its dead letters; add job.deadLetters(…)"
@@ -130,13 +126,10 @@ final class BrokenRecords {
 
   private void emitDeadLetter(Position at, String text, String reason, Output<?> out)
       throws Exception {
-    if (side.isPresent()) {
-      out.emit(side.get(), new BrokenLine(at.file(), at.offset(), text, reason));
-    } else {
-      out.emit(
-          DeadLetter.OUTPUT,
-          new DeadLetter(DeadLetter.Kind.BROKEN, operator, at.toString(), text, reason));
-    }
+
+    out.emit(
+        DeadLetter.OUTPUT,
+        new DeadLetter(DeadLetter.Kind.BROKEN, operator, at.toString(), text, reason));
   }
 
   private static boolean isDeadLetter(BadRecords policy) {

@@ -27,9 +27,7 @@ public interface Compression {
    *
    * @param head the first {@link #HEAD_BYTES} bytes, or fewer if the file is shorter
    */
-  default boolean matches(byte[] head) {
-    return packs(head);
-  }
+  boolean matches(byte[] head);
 
   /**
    * Returns a stream of the decompressed content. If the file is truncated, reading the stream
@@ -37,9 +35,7 @@ public interface Compression {
    *
    * @param compressed the whole file, which is closed together with the result
    */
-  default InputStream decompress(InputStream compressed) throws IOException {
-    return unpack(compressed);
-  }
+  InputStream decompress(InputStream compressed) throws IOException;
 
   /**
    * Returns the compression of a file, or nothing if it is uncompressed or its format is unknown.
@@ -52,25 +48,5 @@ public interface Compression {
     List<Compression> known = new ArrayList<>(List.of(new Gzip()));
     ServiceLoader.load(Compression.class, Compression.class.getClassLoader()).forEach(known::add);
     return known.stream().filter(one -> one.matches(head)).findFirst();
-  }
-
-  /**
-   * The former name of {@link #matches}.
-   *
-   * @deprecated use {@link #matches}
-   */
-  @Deprecated(since = "0.4.0")
-  default boolean packs(byte[] head) {
-    return matches(head);
-  }
-
-  /**
-   * The former name of {@link #decompress}.
-   *
-   * @deprecated use {@link #decompress}
-   */
-  @Deprecated(since = "0.4.0")
-  default InputStream unpack(InputStream packed) throws IOException {
-    return decompress(packed);
   }
 }

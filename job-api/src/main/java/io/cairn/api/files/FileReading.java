@@ -2,7 +2,6 @@ package io.cairn.api.files;
 
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.Serializer;
-import io.cairn.api.SideOutput;
 import io.cairn.api.Source;
 import io.cairn.api.TypedInput;
 import java.net.URI;
@@ -21,7 +20,6 @@ import java.util.function.Supplier;
  *
  * @param <T> the record type
  */
-@SuppressWarnings("deprecation") // supports the former ways to handle bad records
 public final class FileReading<T> implements Supplier<Source<T>>, TypedInput<T> {
   private final URI file;
   private final ReadFormat<T> format;
@@ -36,7 +34,7 @@ public final class FileReading<T> implements Supplier<Source<T>>, TypedInput<T> 
   private record Options(
       long repeat,
       double ratePerSecond,
-      BadRecordChoice badRecords,
+      Optional<BadRecordPolicy> badRecords,
       Optional<DirectoryWatch> watch) {
     Options {
       if (repeat < 1 || !(ratePerSecond >= 0)) {
@@ -63,14 +61,14 @@ public final class FileReading<T> implements Supplier<Source<T>>, TypedInput<T> 
   }
 
   FileReading(URI file, ReadFormat<T> format) {
-    this(file, format, new Options(1, 0, BadRecordChoice.NONE, Optional.empty()));
+    this(file, format, new Options(1, 0, Optional.empty(), Optional.empty()));
   }
 
   private FileReading<T> with(Options changed) {
     return new FileReading<>(file, format, changed);
   }
 
-  private FileReading<T> with(BadRecordChoice choice) {
+  private FileReading<T> with(Optional<BadRecordPolicy> choice) {
     return with(new Options(repeat(), ratePerSecond(), choice, watched()));
   }
 
@@ -90,34 +88,10 @@ public final class FileReading<T> implements Supplier<Source<T>>, TypedInput<T> 
 
   /**
    * Chooses what happens to a bad record. The policy {@link BadRecordPolicy#deadLetter} needs the
-   * job's dead-letter sink or {@link #brokenRecordsTo}. The command {@code cairn job bad-records}
-   * overrides this choice.
+   * job's dead-letter sink. The command {@code cairn job bad-records} overrides this choice.
    */
   public FileReading<T> onBadRecord(BadRecordPolicy policy) {
-    return with(badRecords().withPolicy(policy));
-  }
-
-  /**
-   * Chooses whether a bad record fails the task or is skipped. Any number of records may be
-   * skipped. Prefer {@link #onBadRecord}, which can also set a limit.
-   *
-   * @deprecated use {@link #onBadRecord}
-   */
-  @Deprecated(since = "0.4.0")
-  public FileReading<T> onBrokenRecord(BrokenLines policy) {
-    return with(badRecords().withBrokenLines(policy));
-  }
-
-  /**
-   * Sends bad records to a side output instead of the job's dead-letter sink. Read them with {@link
-   * io.cairn.api.Stream#side}. There is no limit on their number unless {@link #onBadRecord} sets
-   * one.
-   *
-   * @deprecated use {@link io.cairn.api.JobBuilder#deadLetters}
-   */
-  @Deprecated(since = "0.4.0")
-  public FileReading<T> brokenRecordsTo(SideOutput<BrokenLine> output) {
-    return with(badRecords().withSideOutput(output));
+    return with(Optional.of(policy));
   }
 
   /**
@@ -210,7 +184,7 @@ public final class FileReading<T> implements Supplier<Source<T>>, TypedInput<T> 
     return options.ratePerSecond;
   }
 
-  BadRecordChoice badRecords() {
+  Optional<BadRecordPolicy> badRecords() {
     return options.badRecords;
   }
 

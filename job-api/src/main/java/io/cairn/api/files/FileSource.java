@@ -62,7 +62,6 @@ public final class FileSource<T> implements SplitSource<T>, Preflight, AutoClose
   private @Nullable BrokenRecords broken;
   private @Nullable FileSplit current;
   private @Nullable SplitReader<T> input;
-  private int formatLevel;
 
   /**
    * The total number of bytes that this instance has to read. If the input is repeated, each pass
@@ -139,7 +138,6 @@ public final class FileSource<T> implements SplitSource<T>, Preflight, AutoClose
 
   @Override
   public void open(TaskContext context) throws IOException {
-    formatLevel = context.formatLevel();
     broken = new BrokenRecords(settings, context);
     if (settings.watched().isPresent()) {
       watch(context, settings.watched().get());
@@ -327,7 +325,7 @@ public final class FileSource<T> implements SplitSource<T>, Preflight, AutoClose
     if (directory != null) {
       directory.files().keep();
     }
-    return splits.divided(current).stream().map(one -> one.ofLevel(formatLevel).encode()).toList();
+    return splits.divided(current).stream().map(FileSplit::encode).toList();
   }
 
   /** Returns the progress in bytes. If the input is repeated, each pass over it counts. */

@@ -19,31 +19,17 @@ import java.util.function.Supplier;
  * @param repeat how many times the input is read, at least 1
  * @param ratePerSecond about how many records each parallel instance emits per second, or 0 for no
  *     limit
- * @param brokenLines what happens to lines that the parser refuses, as set by {@link #onBrokenLine}
+ * @param badRecords what happens to lines that the parser refuses, or nothing for the default
  * @param <T> the record type
  */
-@SuppressWarnings("deprecation") // supports the former ways to handle bad records
 public record FileSourceSettings<T>(
     URI file,
     LineParser<T> parser,
     int headerLines,
     long repeat,
     double ratePerSecond,
-    BrokenLines brokenLines)
+    Optional<BadRecordPolicy> badRecords)
     implements Supplier<Source<T>>, TypedInput<T> {
-
-  /**
-   * A parser that also carries the policy for bad records. The settings store the policy in this
-   * way because they cannot get another field. A new field would change their public constructor,
-   * which already compiled jobs may call.
-   */
-  private record WithPolicy<T>(LineParser<T> parser, BadRecordPolicy policy)
-      implements LineParser<T> {
-    @Override
-    public T parse(String line) throws Exception {
-      return parser.parse(line);
-    }
-  }
 
   public FileSourceSettings {
     String path = file.getPath();
@@ -59,43 +45,28 @@ public record FileSourceSettings<T>(
   }
 
   FileSourceSettings(URI file, LineParser<T> parser) {
-    this(file, parser, 0, 1, 0, BrokenLines.FAIL);
+    this(file, parser, 0, 1, 0, Optional.empty());
   }
 
   /** Sets how many lines are skipped at the top of each file. The default is none. */
   public FileSourceSettings<T> headerLines(int lines) {
-    return new FileSourceSettings<>(file, parser, lines, repeat, ratePerSecond, brokenLines);
+    return new FileSourceSettings<>(file, parser, lines, repeat, ratePerSecond, badRecords);
   }
 
   /** Sets how many times the input is read. The default is once. */
   public FileSourceSettings<T> repeat(long times) {
-    return new FileSourceSettings<>(file, parser, headerLines, times, ratePerSecond, brokenLines);
+    return new FileSourceSettings<>(file, parser, headerLines, times, ratePerSecond, badRecords);
   }
 
   /** Limits each instance to about this many records per second. The default, 0, is no limit. */
   public FileSourceSettings<T> ratePerSecond(double records) {
-    return new FileSourceSettings<>(file, parser, headerLines, repeat, records, brokenLines);
+    return new FileSourceSettings<>(file, parser, headerLines, repeat, records, badRecords);
   }
 
   /** Chooses what happens to a bad line. See {@link FileReading#onBadRecord}. */
   public FileSourceSettings<T> onBadRecord(BadRecordPolicy policy) {
-    LineParser<T> carrier = new WithPolicy<>(plainParser(), policy);
-    return new FileSourceSettings<>(file, carrier, headerLines, repeat, ratePerSecond, brokenLines);
-  }
-
-  /**
-   * Chooses whether a bad line fails the task or is skipped. Any number of lines may be skipped.
-   * Prefer {@link #onBadRecord}, which can also set a limit.
-   *
-   * @deprecated use {@link #onBadRecord}
-   */
-  @Deprecated(since = "0.4.0")
-  public FileSourceSettings<T> onBrokenLine(BrokenLines policy) {
-    // FAIL is also the default of brokenLines. To tell an explicit FAIL from that default, it is
-    // stored as a BadRecordPolicy too.
-    FileSourceSettings<T> changed =
-        new FileSourceSettings<>(file, plainParser(), headerLines, repeat, ratePerSecond, policy);
-    return policy == BrokenLines.FAIL ? changed.onBadRecord(BadRecordPolicy.fail()) : changed;
+    return new FileSourceSettings<>(
+        file, parser, headerLines, repeat, ratePerSecond, Optional.of(policy));
   }
 
   /** Also reads the files that arrive later. See {@link FileReading#watch()}. */
@@ -126,18 +97,11 @@ public record FileSourceSettings<T>(
     return reading().recordSerializer();
   }
 
-  private LineParser<T> plainParser() {
-    return parser instanceof WithPolicy<T> carrier ? carrier.parser() : parser;
-  }
-
   FileReading<T> reading() {
     FileReading<T> reading =
-        new FileReading<>(file, new TextLines<>(plainParser(), headerLines))
+        new FileReading<>(file, new TextLines<>(parser, headerLines))
             .repeat(repeat)
             .ratePerSecond(ratePerSecond);
-    if (parser instanceof WithPolicy<T> carrier) {
-      return reading.onBadRecord(carrier.policy());
-    }
-    return brokenLines == BrokenLines.SKIP ? reading.onBrokenRecord(brokenLines) : reading;
+    return badRecords.map(reading::onBadRecord).orElse(reading);
   }
 }

@@ -1,6 +1,5 @@
 package io.cairn.api.files;
 
-import io.cairn.api.SinceLevel;
 import io.cairn.encoding.format.NewerFormat;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -68,11 +67,6 @@ record FileSplit(
   /** Returns a copy with the given fingerprint. */
   FileSplit withFingerprint(long taken) {
     return new FileSplit(pass, at, index, from, to, fileLength, taken, file);
-  }
-
-  /** Returns a copy that all agents can read at the given format level. */
-  FileSplit ofLevel(int formatLevel) {
-    return formatLevel < SinceLevel.FILE_FINGERPRINTS ? withFingerprint(Fingerprint.UNKNOWN) : this;
   }
 
   private byte version() {

@@ -13,12 +13,9 @@ public interface RecordReader<T> extends Closeable {
 
   /**
    * Returns the byte offset at which the next record begins, or the file's length if there is no
-   * next record. Every reader must override this method. The default implementation exists only for
-   * readers from earlier releases, which override the deprecated method instead.
+   * next record.
    */
-  default long position() {
-    return octet();
-  }
+  long position();
 
   /** Returns the index of the next record among those that begin at the same byte offset. */
   default long index() {
@@ -33,14 +30,4 @@ public interface RecordReader<T> extends Closeable {
    *     read
    */
   @Nullable T next() throws IOException, BrokenRecordException;
-
-  /**
-   * The former name of {@link #position}.
-   *
-   * @deprecated use {@link #position}
-   */
-  @Deprecated(since = "0.4.0")
-  default long octet() {
-    return position();
-  }
 }

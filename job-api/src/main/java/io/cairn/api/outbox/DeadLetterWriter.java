@@ -3,7 +3,6 @@ package io.cairn.api.outbox;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.DeadLetter;
 import io.cairn.api.Internal;
-import io.cairn.api.SinceLevel;
 import io.cairn.api.Sink;
 import io.cairn.api.TaskContext;
 import java.io.Closeable;
@@ -66,7 +65,7 @@ public final class DeadLetterWriter implements Closeable {
             .orElse(true);
     return context
         .deadLetterSink()
-        .filter(sink -> wanted && context.formatLevel() >= SinceLevel.FINE_MARKS)
+        .filter(sink -> wanted)
         .map(sink -> new DeadLetterWriter(context, sink, hasOwnDestination));
   }
 

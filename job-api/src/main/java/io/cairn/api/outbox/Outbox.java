@@ -8,7 +8,6 @@ import io.cairn.api.OperatorState;
 import io.cairn.api.Preflight;
 import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
-import io.cairn.api.SinceLevel;
 import io.cairn.api.SpoolingSink;
 import io.cairn.api.TaskBlocks;
 import io.cairn.api.TaskContext;
@@ -238,8 +237,7 @@ public final class Outbox<T, R>
     Map<String, Long> removed = new ConcurrentHashMap<>();
     store.open(context);
     mayHaveFineMarks =
-        (context.deadLetterSink().isPresent()
-                && context.formatLevel() >= SinceLevel.SEALED_OUTBOXES)
+        context.deadLetterSink().isPresent()
             || kept.get().stream().anyMatch(entry -> entry.getKey().equals(FINE_MARKS));
     Delivery<R> delivery =
         new Delivery<>(
@@ -263,7 +261,7 @@ public final class Outbox<T, R>
     // If the state was dropped, the blocks of older outboxes are gone and must not be waited for.
     List<Succession.Entry> before = kept.get().isEmpty() ? List.of() : order.get();
     Succession succession = new Succession(name, before, removed.keySet());
-    if (context.formatLevel() >= SinceLevel.SEALED_OUTBOXES && store.keepsMarks()) {
+    if (store.keepsMarks()) {
       unsealed.addAll(toSeal(context, before, removed.keySet()));
     }
     stagedNanos = nanoClock.getAsLong();
@@ -436,7 +434,7 @@ public final class Outbox<T, R>
     finished.removeAll(done);
     marks.putIfAbsent(open.name(), NO_MARK);
     long bad = open.delivery().badInARow();
-    if (bad > 0 && open.context().formatLevel() >= SinceLevel.SEALED_OUTBOXES) {
+    if (bad > 0) {
       marks.put(BAD_IN_A_ROW + open.context().instance(), bad);
     }
     if (mayHaveFineMarks) {

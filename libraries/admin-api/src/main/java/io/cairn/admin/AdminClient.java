@@ -312,17 +312,14 @@ public final class AdminClient {
     return calls.get("replica", ReplicaInfo.class);
   }
 
-  /**
-   * Compares the replicas, and returns the alarms. If a coordinator of a release before 0.5.0 says
-   * that a replica differs, the answer of a newer one is preferred.
-   */
+  /** Compares the replicas, and returns the alarms. */
   public HealthInfo health() throws InterruptedException {
-    return Comparisons.get(calls, "health", HealthInfo.class, HealthInfo::members);
+    return calls.get("health", HealthInfo.class);
   }
 
   /** Returns the coordinators with their health, and the changes of the membership. */
   public MembershipInfo members() throws InterruptedException {
-    return Comparisons.get(calls, "members", MembershipInfo.class, MembershipInfo::members);
+    return calls.get("members", MembershipInfo.class);
   }
 
   /**

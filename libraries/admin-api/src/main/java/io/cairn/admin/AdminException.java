@@ -78,9 +78,7 @@ public final class AdminException extends RuntimeException {
     return status == 404;
   }
 
-  /**
-   * Returns whether the coordinator does not serve the path, as one of an older release may not.
-   */
+  /** Returns whether the coordinator does not serve the path. */
   public boolean isUnknownPath() {
     return code.equals("no-such-path");
   }

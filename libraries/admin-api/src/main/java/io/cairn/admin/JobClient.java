@@ -51,7 +51,7 @@ public final class JobClient {
 
   JobClient(Calls calls, long id) {
     this.calls = calls;
-    this.queries = "jobs/" + id; // In a query, a number is an id in every release.
+    this.queries = "jobs/" + id; // In a query, a number is always an id.
     this.commands = "jobs/id:" + id;
     this.id = id;
     this.ambiguous = false;
@@ -77,7 +77,7 @@ public final class JobClient {
     return get("/checkpoints?limit=" + limit, CheckpointHistory.class);
   }
 
-  /** Returns the job's newest aborted checkpoints. Coordinators before 0.7.0 list all of them. */
+  /** Returns the job's newest aborted checkpoints. */
   public CheckpointHistory abortedCheckpoints(int limit) throws InterruptedException {
     return get("/checkpoints?only=aborted&limit=" + limit, CheckpointHistory.class);
   }
@@ -432,15 +432,7 @@ public final class JobClient {
   }
 
   private <R> R post(String rest, ObjectNode body, Class<R> type) throws InterruptedException {
-    try {
-      return calls.post(commands + rest, body, type);
-    } catch (AdminException e) {
-      // Release 0.1.0 does not know the prefix "id:".
-      if (id != 0 && e.code().equals("no-such-job") && info().id() == id) {
-        return calls.post(queries + rest, body, type);
-      }
-      throw e;
-    }
+    return calls.post(commands + rest, body, type);
   }
 
   private Accepted command(String rest, ObjectNode body) throws InterruptedException {

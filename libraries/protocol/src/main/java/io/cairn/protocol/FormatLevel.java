@@ -18,6 +18,12 @@ public final class FormatLevel {
   public static final int FIRST = 1;
 
   /**
+   * The oldest level at which a cluster works, which is that of release 0.7.0. A leader raises an
+   * older log to it before it does anything else. The rules for older levels only replay old logs.
+   */
+  public static final int OLDEST_AT_WORK = 15;
+
+  /**
    * The newest level that this release knows. docs/internals/formats.md says what each level has
    * added.
    */

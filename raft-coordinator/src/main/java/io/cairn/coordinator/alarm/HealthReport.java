@@ -139,7 +139,9 @@ final class HealthReport {
       if (Verdict.of(member) == Verdict.DIFFERS || Verdict.of(member) == Verdict.FOREIGN) {
         return "diverged";
       }
-      well &= ReplicaComparison.isHealthy(member) && !member.role().equals("NOT_VOTING");
+      well &=
+          ReplicaComparison.Verdict.of(member) == ReplicaComparison.Verdict.OK
+              && !member.role().equals("NOT_VOTING");
     }
     return well ? "ok" : "degraded";
   }

@@ -19,12 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The state holds texts for people, such as the reasons for refusals. Each release words them in
  * its own way, and an upgraded replica keeps the old wording in its snapshot. So replicas are
- * compared by their hashes without these texts. Releases up to 0.4.0 report only a hash with texts.
- * If that hash is equal, the states are equal. If it is not, nothing is known.
+ * compared by their hashes without these texts.
  */
 public final class ReplicaComparison {
-  private static final String OLDER_RELEASE =
-      "it runs an older release, whose hash depends on the wording of messages";
 
   /** The result of the comparison for one replica. */
   enum Verdict {
@@ -32,10 +29,7 @@ public final class ReplicaComparison {
     OK,
     /** The replica has not applied the committed entries, although it was given time. */
     LAGS,
-    /**
-     * The replica answers, but there is no log index for which both replicas still have a hash. Or
-     * it runs an older release, and its hash with texts is not equal.
-     */
+    /** The replica answers, but there is no log index for which both replicas still have a hash. */
     NOT_COMPARED,
     /** The replica's log is empty, and it waits for the leader to send entries. */
     EMPTY,
@@ -88,11 +82,6 @@ public final class ReplicaComparison {
     this.leader = cluster.replica().leadership().leaderId().orElse("");
   }
 
-  /** Returns whether the replica is up to date, and agrees as far as its release can show that. */
-  static boolean isHealthy(MemberHealth member) {
-    return Verdict.of(member) == Verdict.OK || member.detail().equals(OLDER_RELEASE);
-  }
-
   List<MemberHealth> judge(List<Answer> answers) {
     return answers.stream().map(this::judge).toList();
   }
@@ -129,13 +118,12 @@ public final class ReplicaComparison {
   }
 
   private MemberHealth compare(ClusterMember member, ReplicaInfo status) {
-    boolean older = isOlderRelease(status);
     long index = status.appliedIndex();
     ReplicaInfo.Asked asked = status.asked();
     if (asked != null && asked.askedIndex() == self.appliedIndex()) {
-      String theirs = older ? asked.askedHash() : asked.askedHashWithoutTexts();
+      String theirs = asked.askedHashWithoutTexts();
       if (theirs != null) {
-        long ours = older ? self.stateHash() : self.hashWithoutTexts();
+        long ours = self.hashWithoutTexts();
         return agreed(member, status, theirs, ReplicaRoute.hex(ours), self.appliedIndex());
       }
     }
@@ -143,9 +131,8 @@ public final class ReplicaComparison {
       return health(
           member, Verdict.LAGS, status, (self.appliedIndex() - index) + " entries behind");
     }
-    OptionalLong here =
-        older ? cluster.group().stateHashAt(index) : cluster.group().hashWithoutTextsAt(index);
-    String theirs = older ? status.stateHash() : status.hashWithoutTexts();
+    OptionalLong here = cluster.group().hashWithoutTextsAt(index);
+    String theirs = status.hashWithoutTexts();
     return here.isPresent()
         ? agreed(member, status, theirs, ReplicaRoute.hex(here.getAsLong()), index)
         : health(
@@ -155,17 +142,10 @@ public final class ReplicaComparison {
             "the two replicas have no state hash for a common index");
   }
 
-  private static boolean isOlderRelease(ReplicaInfo status) {
-    return status.hashWithoutTexts().isEmpty();
-  }
-
   private MemberHealth agreed(
       ClusterMember member, ReplicaInfo status, String theirs, String ours, long index) {
     if (theirs.equals(ours)) {
       return health(member, Verdict.OK, status, "");
-    }
-    if (isOlderRelease(status)) {
-      return health(member, Verdict.NOT_COMPARED, status, OLDER_RELEASE);
     }
     return health(
         member,

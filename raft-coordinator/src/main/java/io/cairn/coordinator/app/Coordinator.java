@@ -166,7 +166,7 @@ final class Coordinator implements AutoCloseable {
     components.push(
         new SicknessWatch(cluster, admin.probes(), peers, history, faults, agents)
             .start(config.selfHealing()));
-    components.push(new FormatWatch(cluster, liveness, peers).start());
+    components.push(new FormatWatch(cluster, liveness, peers, faults).start());
   }
 
   /**

@@ -145,7 +145,8 @@ public record CoordinatorConfig(
             shortestLease(top, lease),
             top.has("agentLeaseMillis") ? lease : LONGEST_LEASE,
             top.bool("selfHealing", true),
-            top.integer("formatLevel", FormatLevel.FIRST, FormatLevel.NEWEST, FormatLevel.NEWEST),
+            top.integer(
+                "formatLevel", FormatLevel.OLDEST_AT_WORK, FormatLevel.NEWEST, FormatLevel.NEWEST),
             refuseEntries(top),
             Duration.ofSeconds(
                 top.integer("orphanSweepSeconds", 1, MAX_SWEEP_SECONDS, DEFAULT_SWEEP_SECONDS)),

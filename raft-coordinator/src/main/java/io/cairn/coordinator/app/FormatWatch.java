@@ -9,6 +9,7 @@ import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.AgentStatus;
+import io.cairn.process.FaultHandler;
 import io.cairn.process.Repeated;
 import io.cairn.protocol.FormatLevel;
 import java.time.Duration;
@@ -19,8 +20,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Raises the cluster's {@link FormatLevel}, the version of the data formats in use, once every
- * coordinator and agent supports a higher level. This class acts only on the leader. A process that
- * does not answer is assumed not to support the higher level.
+ * coordinator and agent supports a higher level. Only the leader does that. A process that does not
+ * answer is assumed not to support the higher level.
+ *
+ * <p>It also stops a coordinator that was started beside one that is too old for a rolling upgrade.
+ * As the leader, it would raise the level at once, and so halt the old ones for good.
  *
  * <p>The check runs on its own thread, because it waits for the answers of the other coordinators.
  */
@@ -40,8 +44,10 @@ final class FormatWatch {
   private final Cluster cluster;
   private final AgentLiveness agents;
   private final PeerClient peers;
+  private final FaultHandler faults;
 
-  FormatWatch(Cluster cluster, AgentLiveness agents, PeerClient peers) {
+  FormatWatch(Cluster cluster, AgentLiveness agents, PeerClient peers, FaultHandler faults) {
+    this.faults = faults;
     this.cluster = cluster;
     this.agents = agents;
     this.peers = peers;
@@ -56,6 +62,9 @@ final class FormatWatch {
     try {
       Optional<Term> term = cluster.replica().leadership().readyTerm();
       int level = cluster.replica().state().members().format();
+      if (level < FormatLevel.OLDEST_AT_WORK) {
+        cluster.members().members().forEach(this::refuseIfTooOld);
+      }
       if (term.isEmpty() || level >= cluster.knownFormat()) {
         return;
       }
@@ -67,6 +76,23 @@ final class FormatWatch {
       }
     } catch (RuntimeException failed) { // some members do not answer, so try again later
       LOG.debug("the format level cannot be raised now: {}", failed.toString());
+    }
+  }
+
+  private void refuseIfTooOld(ClusterMember member) {
+    boolean tooOld =
+        peers
+            .get(member.admin(), "replica", ReplicaInfo.class, ANSWER)
+            .handle(
+                (answer, silent) ->
+                    answer != null && answer.formatLevel() < FormatLevel.OLDEST_AT_WORK)
+            .join();
+    if (tooOld) {
+      faults.halt(
+          ("coordinator %s runs a release before 0.7.0, beside which this one cannot work; stop all"
+                  + " processes before you upgrade them, or upgrade to 0.7.0 first")
+              .formatted(member.id()),
+          null);
     }
   }
 

@@ -1,7 +1,6 @@
 package io.cairn.coordinator.alarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.admin.Answers;
@@ -80,24 +79,6 @@ class MixedReleasesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.1.0, NOT_COMPARED", "0.2.0, NOT_COMPARED", "0.3.0, OK", "0.4.0, OK"})
-  void aReplicaOfAnEarlierReleaseIsHealthy(String release, String verdict) throws IOException {
-    ReleasedLog log = ReleasedLog.of(release);
-    String hash = ReplicaRoute.hex(log.hash());
-    for (String asked : List.of("", ",'askedIndex':%d,'askedHash':'%s'".formatted(INDEX, hash))) {
-      String json =
-          "{'id':'c1','clusterId':'cluster-1','appliedIndex':%d,'stateHash':'%s'%s}"
-              .formatted(INDEX, hash, asked);
-      MemberHealth member =
-          judge(log.replayed(), Answers.read(json.replace('\'', '"'), ReplicaInfo.class));
-
-      assertEquals(verdict, member.verdict());
-      assertEquals(verdict.equals("NOT_COMPARED"), member.detail().contains("older release"));
-      assertEquals("ok", HealthReport.statusOf(List.of(member)));
-    }
-  }
-
-  @ParameterizedTest
   @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0"})
   void anUpgradedReplicaAgreesAlthoughItsSnapshotHasTheOldTexts(String release) throws IOException {
     ReleasedLog log = ReleasedLog.of(release);
@@ -118,7 +99,6 @@ class MixedReleasesTest {
               judge(here, reported(wrong, asked)),
               judge(ReleasedLog.raised(here), reported(ReleasedLog.raised(wrong), asked)))) {
         assertEquals("DIFFERS", member.verdict());
-        assertFalse(member.mayDifferOnlyInTexts());
         assertEquals("diverged", HealthReport.statusOf(List.of(member)));
       }
     }

@@ -60,16 +60,6 @@ public final class BlobStores {
   private BlobStores() {}
 
   /**
-   * Works like {@link #settings(Map, UnaryOperator, UnaryOperator, Path)}, but looks up all
-   * configuration keys with {@code text}, including those whose values are file names. This
-   * overload exists for code compiled against release 0.2.0.
-   */
-  public static Map<String, String> settings(
-      Map<String, String> hadoop, UnaryOperator<String> text, Path dataDir) {
-    return settings(hadoop, text, text, dataDir);
-  }
-
-  /**
    * Builds the settings for {@link #open} from a process's configuration.
    *
    * @param hadoop the properties in the configuration section {@code hadoop}

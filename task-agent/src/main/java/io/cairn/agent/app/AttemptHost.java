@@ -168,7 +168,8 @@ final class AttemptHost implements HostedJobs.Host {
       boolean incurable = Thrown.isCausedBy(e, IncompatibleStateException.class);
       TaskFailure failure =
           new TaskFailure(known.task(), OneLine.of(reason), copy, false, incurable);
-      services.agentThread().execute(() -> failed(failure, known.damagedCheckpoint()));
+      TaskFailure reported = known.isFatal() ? failure.forGood() : failure;
+      services.agentThread().execute(() -> failed(reported, known.damagedCheckpoint()));
     }
   }
 

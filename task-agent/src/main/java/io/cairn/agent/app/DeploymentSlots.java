@@ -37,10 +37,7 @@ final class DeploymentSlots {
           graph.getEdgesList().stream()
               .filter(edge -> edge.getTo().equals(operator.getId()))
               .toList();
-      boolean chained =
-          deploy.getFormatLevel() >= SinceLevel.CHAIN_SLOTS
-              && inputs.size() == 1
-              && allowsChaining(inputs.get(0));
+      boolean chained = inputs.size() == 1 && allowsChaining(inputs.get(0));
       int first = firstTasks.getOrDefault(operator.getId(), 0);
       int upstream = chained ? firstTasks.getOrDefault(inputs.get(0).getFrom(), 0) : 0;
       for (int instance = 0; instance < operator.getParallelism(); instance++) {

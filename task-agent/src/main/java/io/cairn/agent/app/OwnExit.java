@@ -61,10 +61,7 @@ final class OwnExit {
 
   synchronized void answered(ExitAnswer answer) {
     answeredMillis = millis.getAsLong();
-    // A leader of an older release has no budget, and knows only the exit for a task.
-    if (wish != null
-        && (answer == ExitAnswer.EXIT_ANSWER_GRANTED
-            || (answer == ExitAnswer.EXIT_ANSWER_UNSPECIFIED && wish.task() != null))) {
+    if (wish != null && answer == ExitAnswer.EXIT_ANSWER_GRANTED) {
       due.complete(wish);
     }
   }

@@ -11,6 +11,7 @@ public final class DeploymentException extends Exception {
 
   private final int task;
   private final long damagedCheckpoint;
+  private boolean fatal;
 
   public DeploymentException(String message) {
     this(message, null, NO_TASK, 0);
@@ -40,5 +41,16 @@ public final class DeploymentException extends Exception {
 
   public long damagedCheckpoint() {
     return damagedCheckpoint;
+  }
+
+  /** Returns an exception after which the job is not restarted, because no agent can run it. */
+  static DeploymentException forGood(String message) {
+    DeploymentException failure = new DeploymentException(message);
+    failure.fatal = true;
+    return failure;
+  }
+
+  public boolean isFatal() {
+    return fatal;
   }
 }

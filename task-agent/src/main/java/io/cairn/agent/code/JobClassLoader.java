@@ -10,6 +10,7 @@ import java.net.URLConnection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -59,6 +60,7 @@ public final class JobClassLoader extends URLClassLoader implements JobCodeLoade
 
   private final long jobId;
   private final ClassFiles files = new ClassFiles();
+  private final Set<String> linked = new HashSet<>();
   private final ClassLoader agent;
   private final List<String> parentFirst;
   private final Queue<String> definedNames = new ConcurrentLinkedQueue<>();
@@ -187,6 +189,22 @@ public final class JobClassLoader extends URLClassLoader implements JobCodeLoade
     Class<?> defined = defineClass(name, code, 0, code.length, file.source());
     definedNames.add(name);
     return defined;
+  }
+
+  /** Returns the class file that the job's jars have for a name with slashes, or else no bytes. */
+  byte[] codeOf(String type) throws IOException {
+    URL found = findResource(type + ".class");
+    return found == null ? new byte[0] : files.read(found).code();
+  }
+
+  /** Returns a name of the API that the job uses and this release lacks. It searches only once. */
+  synchronized Optional<String> missingName(String entryClass) throws IOException {
+    Optional<String> missing =
+        linked.contains(entryClass) ? Optional.empty() : ApiReferences.missing(this, entryClass);
+    if (missing.isEmpty()) {
+      linked.add(entryClass);
+    }
+    return missing;
   }
 
   private boolean isOwn(URL resource) {

@@ -90,6 +90,14 @@ public record JobCode(JobClassLoader loader, JobDefinition definition, JobArgume
     ClassLoader before = thread.getContextClassLoader();
     thread.setContextClassLoader(loader);
     try {
+      Optional<String> missing = loader.missingName(entryClass);
+      if (missing.isPresent()) {
+        throw DeploymentException.forGood(
+            "the jar must be rebuilt for this release of Cairn, because "
+                + missing.get()
+                + ", which is gone; submit the new jar under the same name, and it continues from"
+                + " the job's state");
+      }
       JobLibraries.loadDrivers(loader);
       Object entry = loader.loadClass(entryClass).getConstructor().newInstance();
       if (entry instanceof Job job) {

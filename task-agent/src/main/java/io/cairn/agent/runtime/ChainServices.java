@@ -1,7 +1,6 @@
 package io.cairn.agent.runtime;
 
 import io.cairn.agent.task.TaskIdentity;
-import io.cairn.api.SinceLevel;
 import io.cairn.storage.state.ChangelogSettings;
 import io.cairn.storage.state.StateResources;
 import io.cairn.storage.state.StateSettings;
@@ -34,12 +33,6 @@ record ChainServices(
   StateSettings stateSettings(TaskIdentity task) {
     StateSettings settings =
         new StateSettings(stateResources, task.plan().keyGroups(), task.keyGroups());
-    if (task.spec().formatLevel() >= SinceLevel.CHANGELOGS) {
-      return settings.withChangelog(ChangelogSettings.DEFAULT);
-    }
-    // Paced compactions need more levels in RocksDB than older releases can open.
-    return task.spec().formatLevel() >= SinceLevel.STANDBY_COPIES
-        ? settings
-        : settings.withPacedFileBytes(0);
+    return settings.withChangelog(ChangelogSettings.DEFAULT);
   }
 }

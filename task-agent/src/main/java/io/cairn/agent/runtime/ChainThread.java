@@ -319,8 +319,7 @@ final class ChainThread implements Runnable {
     try {
       // Open the channels first, so that the output is ready when the user code is opened.
       List<OutputChannel> channels = awaitOutputs();
-      ChainOutputs outputs =
-          new ChainOutputs(room, channels.size(), tasks.first().spec().formatLevel());
+      ChainOutputs outputs = new ChainOutputs(room, channels.size());
       room.of(outputs, tasks.receivesFeedback());
       Chain chain = new Chain(Thread.currentThread()::isInterrupted, times);
       MachineFactory factory = new MachineFactory(tasks, services, chain, outputs, channels);

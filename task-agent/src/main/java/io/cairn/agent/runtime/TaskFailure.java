@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     another agent may then know the real cause
  * @param incurable whether every restart would fail in the same way
  * @param bare what a bare operator says about the failure, or null if it says nothing
+ * @param isFatal whether the job must fail without a restart
  */
 public record TaskFailure(
     int task,
@@ -28,25 +29,27 @@ public record TaskFailure(
     @Nullable Exception thrown,
     boolean consequence,
     boolean incurable,
-    @Nullable BareFailure bare) {
+    @Nullable BareFailure bare,
+    boolean isFatal) {
   private static final String INTERRUPTED =
       "InterruptedException: the job's own code interrupted the task";
 
   /** Creates a failure about which no bare operator says anything. */
   public TaskFailure(
       int task, String reason, @Nullable Exception thrown, boolean consequence, boolean incurable) {
-    this(task, reason, thrown, consequence, incurable, null);
+    this(task, reason, thrown, consequence, incurable, null, false);
   }
 
   /** Returns the failure that a bare operator has described. */
   static TaskFailure of(int task, BareFailure bare) {
     TaskFailure shown = of(task, bare.shown(), false);
-    return new TaskFailure(task, shown.reason, shown.thrown, false, shown.incurable, bare);
+    return new TaskFailure(
+        task, shown.reason, shown.thrown, false, shown.incurable, bare, !bare.restartable());
   }
 
-  /** Returns whether the job's code forbids a restart. */
-  public boolean isFatal() {
-    return bare != null && !bare.restartable();
+  /** Returns a copy after which the job is not restarted. */
+  public TaskFailure forGood() {
+    return new TaskFailure(task, reason, thrown, consequence, incurable, bare, true);
   }
 
   /** Returns the failure for an exception that the job's code has thrown. */

@@ -1,7 +1,6 @@
 package io.cairn.agent.task;
 
 import io.cairn.agent.task.time.KeyTimers;
-import io.cairn.api.SinceLevel;
 import io.cairn.storage.entries.OperatorStateNames;
 import io.cairn.storage.state.OperatorStateStore;
 import java.nio.charset.StandardCharsets;
@@ -52,8 +51,7 @@ public final class DeclaredTimers {
               name -> declared.add((timers.state() + "/" + name).getBytes(StandardCharsets.UTF_8)));
     }
     state.remove(OperatorStateNames.TIMERS);
-    // An agent of an earlier release would keep the list unchanged when the job's code changes.
-    if (!declared.isEmpty() && context.formatLevel() >= SinceLevel.TIMER_NAMES) {
+    if (!declared.isEmpty()) {
       state.putList(OperatorStateNames.TIMERS, OperatorStateStore.Redistribution.UNION, declared);
     }
   }

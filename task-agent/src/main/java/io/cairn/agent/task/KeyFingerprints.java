@@ -4,7 +4,6 @@ import io.cairn.api.CheckFinding;
 import io.cairn.api.JobPlan;
 import io.cairn.api.KeyBy;
 import io.cairn.api.OperatorCode;
-import io.cairn.api.SinceLevel;
 import io.cairn.encoding.bytes.ByteReader;
 import io.cairn.encoding.bytes.ByteWriter;
 import io.cairn.statereader.values.MadeUpValues;
@@ -74,9 +73,7 @@ public final class KeyFingerprints {
     List<byte[]> stored =
         Objects.requireNonNullElse(state.getList(OperatorStateNames.KEYS), List.of());
     state.remove(OperatorStateNames.KEYS);
-    // An agent of an earlier release would keep the entry unchanged when the job's code changes.
-    if (task.spec().formatLevel() < SinceLevel.KEY_FINGERPRINTS
-        || context.store().storedStates().isEmpty()) {
+    if (context.store().storedStates().isEmpty()) {
       return Optional.empty();
     }
     List<byte[]> now = new ArrayList<>();

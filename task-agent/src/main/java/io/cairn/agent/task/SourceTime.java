@@ -11,7 +11,6 @@ import io.cairn.api.EventTime;
 import io.cairn.api.InputSplit;
 import io.cairn.api.InputTimestamps;
 import io.cairn.api.SideOutput;
-import io.cairn.api.SinceLevel;
 import io.cairn.api.Step;
 import io.cairn.api.TaskMetrics;
 import io.cairn.storage.entries.OperatorStateNames;
@@ -45,7 +44,6 @@ public final class SourceTime<T> {
 
   private final EventTime<T> rule;
   private final TaskMetrics.Counter futureRecords;
-  private final boolean sendsProofs;
   private final Map<String, Long> restored;
   private final Map<String, SplitWatermark> splitsById = new TreeMap<>();
   private final List<SplitWatermark> splits = new ArrayList<>();
@@ -86,18 +84,11 @@ public final class SourceTime<T> {
     if (rule.isEmpty()) {
       return;
     }
-    if (context.formatLevel() < SinceLevel.TIMED_ROWS) {
-      throw new IllegalStateException(
-          ("withWatermarks needs format level %d: upgrade all coordinators and agents to"
-                  + " this release")
-              .formatted(SinceLevel.TIMED_ROWS));
-    }
     SourceTime<T> time =
         new SourceTime<>(
             (EventTime<T>) rule.get(),
             context.store().operatorState(),
-            context.metrics().counter("future_records"),
-            context.formatLevel());
+            context.metrics().counter("future_records"));
     time.step = step;
     context.clocks().useWatermarks(time);
     code.useWatermarks(time);
@@ -105,15 +96,10 @@ public final class SourceTime<T> {
   }
 
   /** Creates a generator that continues from the watermarks in the restored operator state. */
-  SourceTime(
-      EventTime<T> rule,
-      OperatorStateStore state,
-      TaskMetrics.Counter futureRecords,
-      int formatLevel)
+  SourceTime(EventTime<T> rule, OperatorStateStore state, TaskMetrics.Counter futureRecords)
       throws IOException {
     this.rule = rule;
     this.futureRecords = futureRecords;
-    this.sendsProofs = formatLevel >= SinceLevel.IDLE_MARKERS;
     this.restored = SplitWatermarks.read(state);
     this.future = new FutureTimestamps(rule.watermarks());
     ended.watermark(WatermarkValues.END);
@@ -288,15 +274,7 @@ public final class SourceTime<T> {
     if (asOf == WatermarkValues.ACTIVE) {
       return asOf;
     }
-    if (sendsProofs) {
-      return wallMillis - (nowMillis - asOf);
-    }
-    // Agents of release 0.3.0 do not know idle markers. They can only wait for a sender's watermark
-    // or ignore the sender. If this source's watermark still advances while its splits are idle,
-    // those agents are told to wait for it. Otherwise they are told to ignore this source.
-    return splits.stream().anyMatch(SplitWatermark::followsClock)
-        ? WatermarkValues.ACTIVE
-        : WatermarkValues.UNTIL_FURTHER_NOTICE;
+    return wallMillis - (nowMillis - asOf);
   }
 
   /** Returns how far the job allows a timestamp to be ahead of the wall clock. */

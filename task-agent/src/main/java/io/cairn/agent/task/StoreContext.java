@@ -333,17 +333,4 @@ public final class StoreContext implements KeyedContext {
   public BlobStore openBlobStore(URI root) throws IOException {
     return BlobStores.open(root, hadoopSettings);
   }
-
-  @Override
-  @Deprecated(since = "0.4.0")
-  public io.cairn.api.InputPart inputPart(String id) {
-    return io.cairn.api.InputPart.of(inputSplit(id));
-  }
-
-  @Override
-  @Deprecated(since = "0.4.0")
-  public <V> io.cairn.api.TaskList<V> taskList(
-      String name, Serializer<V> serializer, io.cairn.api.TaskList.Sharing sharing) {
-    return io.cairn.api.TaskList.of(operatorState(name, serializer, sharing.redistribution()));
-  }
 }

@@ -60,7 +60,7 @@ public final class TaskClocks {
       if (sealed) {
         throw new IllegalStateException("timers must be requested in open()");
       }
-      timers = new KeyTimers(store, identity.spec().formatLevel());
+      timers = KeyTimers.ofProcessingTime(store);
     }
     return timers;
   }

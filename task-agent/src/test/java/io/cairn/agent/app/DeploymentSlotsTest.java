@@ -27,13 +27,12 @@ final class DeploymentSlotsTest {
   }
 
   /** Each letter of {@code agents} places one task of read, map and write, which have two each. */
-  private static int slotsOfA(int level, String agents, Edge... edges) {
+  private static int slotsOfA(String agents, Edge... edges) {
     JobGraph.Builder graph = JobGraph.newBuilder().addAllEdges(List.of(edges));
     for (String id : List.of("read", "map", "write")) {
       graph.addOperators(OperatorNode.newBuilder().setId(id).setParallelism(2));
     }
-    Deploy.Builder deploy =
-        Deploy.newBuilder().setFormatLevel(level).setSpec(JobSpec.newBuilder().setGraph(graph));
+    Deploy.Builder deploy = Deploy.newBuilder().setSpec(JobSpec.newBuilder().setGraph(graph));
     agents
         .chars()
         .forEach(
@@ -44,18 +43,17 @@ final class DeploymentSlotsTest {
 
   @Test
   void aChainTakesOneSlotFromLevel8On() {
-    assertEquals(3, slotsOfA(7, "ababab", READ_MAP, MAP_WRITE));
-    assertEquals(1, slotsOfA(8, "ababab", READ_MAP, MAP_WRITE));
+    assertEquals(1, slotsOfA("ababab", READ_MAP, MAP_WRITE));
   }
 
   @Test
   void eachPieceOfASpreadChainTakesASlot() {
-    assertEquals(2, slotsOfA(8, "abbbab", READ_MAP, MAP_WRITE));
+    assertEquals(2, slotsOfA("abbbab", READ_MAP, MAP_WRITE));
   }
 
   @Test
   void twoEdgesBetweenTheSameOperatorsDoNotChainThem() {
-    assertEquals(4, slotsOfA(8, "aaaaaa", READ_MAP, READ_MAP, MAP_WRITE));
+    assertEquals(4, slotsOfA("aaaaaa", READ_MAP, READ_MAP, MAP_WRITE));
   }
 
   @Test
@@ -63,7 +61,7 @@ final class DeploymentSlotsTest {
     Edge keyed = READ_MAP.toBuilder().setPartitioning(Partitioning.PARTITIONING_HASH).build();
     byte[] field4IsTrue = {4 << 3, 1};
     Edge unchained = READ_MAP.toBuilder().mergeFrom(field4IsTrue).build();
-    assertEquals(4, slotsOfA(8, "aaaaaa", keyed, MAP_WRITE));
-    assertEquals(4, slotsOfA(8, "aaaaaa", unchained, MAP_WRITE));
+    assertEquals(4, slotsOfA("aaaaaa", keyed, MAP_WRITE));
+    assertEquals(4, slotsOfA("aaaaaa", unchained, MAP_WRITE));
   }
 }

@@ -79,7 +79,7 @@ final class ResourceWatchTest {
     millis += OwnExit.UNANSWERED_MILLIS;
     exit.wishes(stuck);
     assertFalse(exit.due().isDone());
-    exit.answered(ExitAnswer.EXIT_ANSWER_UNSPECIFIED);
+    exit.answered(ExitAnswer.EXIT_ANSWER_GRANTED);
     assertTrue(exit.due().isDone());
 
     OwnExit exhausted = new OwnExit(() -> millis);

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.agent.task.time.WatermarkValues;
 import io.cairn.api.InputSplit;
-import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.entries.OperatorStateNames;
 import io.cairn.storage.state.OperatorStateStore;
 import java.io.IOException;
@@ -40,7 +39,7 @@ class FutureTimestampsTest {
         OperatorStateNames.SPLIT_WATERMARKS,
         OperatorStateStore.Redistribution.UNION,
         Arrays.stream(splits).map(HexFormat.of()::parseHex).toList());
-    use(new PolledSource(FOLLOWING, state, rewinds, FormatLevel.NEWEST));
+    use(new PolledSource(FOLLOWING, state, rewinds));
   }
 
   private long emitUntil(long millis, long aheadMillis) {

@@ -4,7 +4,6 @@ import io.cairn.agent.task.time.WatermarkValues;
 import io.cairn.api.EventTime;
 import io.cairn.api.InputSplit;
 import io.cairn.api.Watermarks;
-import io.cairn.protocol.FormatLevel;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -30,20 +29,19 @@ public final class PolledSource {
   private long watermark;
 
   public PolledSource(Watermarks settings) throws IOException {
-    this(settings, new Lists(), false, FormatLevel.NEWEST);
+    this(settings, new Lists(), false);
   }
 
-  public PolledSource(Watermarks settings, Lists state, boolean rewinds, int formatLevel)
-      throws IOException {
+  public PolledSource(Watermarks settings, Lists state, boolean rewinds) throws IOException {
     EventTime<Long> rule = new EventTime<>(record -> record, settings, Optional.empty(), rewinds);
-    time = new SourceTime<>(rule, state, more -> futureRecords += more, formatLevel);
+    time = new SourceTime<>(rule, state, more -> futureRecords += more);
   }
 
   /** The source after a restart from a checkpoint that is taken now. */
   public PolledSource restarted(Watermarks settings) throws IOException {
     Lists state = new Lists();
     time.keep(state);
-    return new PolledSource(settings, state, false, FormatLevel.NEWEST);
+    return new PolledSource(settings, state, false);
   }
 
   public void emit(InputSplit split, long... timestamps) {

@@ -178,14 +178,4 @@ class SourceTimeTest {
     assertEquals(-1_000, source.idleUntil(20_000));
     assertEquals(NOW + 20_000, source.time.idleAsOf());
   }
-
-  @Test
-  void whileOlderAgentsMayReceiveNoProofIsSent() throws Exception {
-    use(new PolledSource(FOLLOWING, new Lists(), false, 6));
-    source.idleUntil(20_000);
-    assertEquals(WatermarkValues.UNTIL_FURTHER_NOTICE, source.time.idleAsOf());
-    source.poll(20_100, () -> emitNow(first));
-    assertEquals(49_000, source.idleUntil(60_000));
-    assertEquals(WatermarkValues.ACTIVE, source.time.idleAsOf());
-  }
 }

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.api.BadRecordPolicy;
-import io.cairn.api.Serializers;
-import io.cairn.api.SideOutput;
 import io.cairn.testing.FakeTaskContext.SplitState;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -26,7 +24,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** There is a way past every line and every file that a source cannot use. */
-@SuppressWarnings("deprecation") // also tests the former ways to handle bad records
 class BadLinesAndFilesTest {
   private static final String WAY_OUT = "cairn job bad-records 7 out-1 skip";
 
@@ -75,15 +72,10 @@ class BadLinesAndFilesTest {
   }
 
   @Test
-  void theJobsOwnChoiceHasNoLimitAndThatOfAPersonHasOne() throws Exception {
+  void theLimitOfAPersonReplacesThatOfTheJob() throws Exception {
     Files.writeString(root.resolve("a"), "secret\n".repeat(500) + SourceRun.UNTIMED + "\n1\n");
-    SideOutput<BrokenLine> side = new SideOutput<>("broken", Serializers.records(BrokenLine.class));
-    try (SourceRun run = SourceRun.of(reading(root).brokenRecordsTo(side))) {
-      assertEquals(List.of("1"), run.start(1).run(1).read);
-      assertEquals(501, run.brokenLines.size());
-      assertEquals(SourceRun.UNTIMED, run.brokenLines.get(500).text());
-    }
-    try (SourceRun run = SourceRun.of(reading(root).onBrokenRecord(BrokenLines.SKIP))) {
+    try (SourceRun run =
+        SourceRun.of(reading(root).onBadRecord(BadRecordPolicy.skip().upTo(Long.MAX_VALUE)))) {
       assertEquals(List.of("1"), run.start(1).run(1).read);
       run.policy = Optional.of(BadRecordPolicy.skip());
       BrokenLineException failed =
@@ -98,7 +90,9 @@ class BadLinesAndFilesTest {
   void aFileThatIsDeletedOrReplacedBeforeItsCheckpointIsSkippedOnlyByAPerson(boolean replaced)
       throws Exception {
     Path file = Files.writeString(root.resolve("a"), "old\n".repeat(1_000));
-    try (SourceRun run = SourceRun.of(reading(root).onBrokenRecord(BrokenLines.SKIP).watch())) {
+    try (SourceRun run =
+        SourceRun.of(
+            reading(root).onBadRecord(BadRecordPolicy.skip().upTo(Long.MAX_VALUE)).watch())) {
       run.start(1).readSome();
       run.checkpoint();
       int kept = run.read.size();

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.DeadLetter;
-import io.cairn.api.Serializers;
-import io.cairn.api.SideOutput;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +19,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A file source sends bad records to the job's dead-letter sink unless it is told otherwise. */
-@SuppressWarnings("deprecation") // also tests the former ways to handle bad records
 class FileDeadLettersTest {
   @TempDir Path root;
 
@@ -95,23 +92,16 @@ class FileDeadLettersTest {
 
     for (var strict :
         List.of(
-            lines.onBrokenLine(BrokenLines.FAIL).repeat(2),
+            lines.onBadRecord(BadRecordPolicy.fail()).repeat(2),
             lines.onBadRecord(BadRecordPolicy.fail()),
             lines.onBadRecord(BadRecordPolicy.deadLetter().upTo(1)),
             lines.onBadRecord(BadRecordPolicy.skip().upTo(1)))) {
       assertThrows(BrokenLineException.class, () -> readInJobWithSink(strict));
     }
-    for (var skipping :
-        List.of(
-            lines.onBadRecord(BadRecordPolicy.fail()).onBrokenLine(BrokenLines.SKIP),
-            lines.onBrokenLine(BrokenLines.FAIL).onBadRecord(BadRecordPolicy.skip()))) {
-      SourceRun run = readInJobWithSink(skipping);
-      assertEquals(List.of("1"), run.read);
-      assertEquals(List.of(), run.deadLetters);
-    }
-    var side = new SideOutput<>("broken", Serializers.records(BrokenLine.class));
-    SourceRun run = readInJobWithSink(SourceRun.of(lines.reading().brokenRecordsTo(side)));
-    assertEquals(2, run.brokenLines.size());
+    SourceRun run =
+        readInJobWithSink(
+            lines.onBadRecord(BadRecordPolicy.fail()).onBadRecord(BadRecordPolicy.skip()));
+    assertEquals(List.of("1"), run.read);
     assertEquals(List.of(), run.deadLetters);
   }
 

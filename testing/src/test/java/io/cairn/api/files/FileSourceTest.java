@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.InputProgress;
 import io.cairn.api.Poll;
 import io.cairn.testing.FakeTaskContext;
@@ -22,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@SuppressWarnings("deprecation") // also tests the former ways to handle bad records
 @Tag("slow")
 class FileSourceTest {
 
@@ -214,15 +214,6 @@ class FileSourceTest {
   }
 
   @Test
-  void duringAnUpgradePositionsAreThoseThatOlderAgentsRead() throws Exception {
-    try (FileSource<String> source = source(write("a\nb\n")).build()) {
-      source.open(new FakeTaskContext().atLevel(5));
-      assertEquals(
-          List.of(2), source.splits().stream().map(one -> (int) one[0]).distinct().toList());
-    }
-  }
-
-  @Test
   void aPositionOfANewerReleaseIsNamedSo() {
     byte[] newer = new FileSplit(0, 1, 2, 0, 9, 9, Fingerprint.OF_NOTHING, "part").encode();
     newer[0]++;
@@ -273,7 +264,7 @@ class FileSourceTest {
   void brokenLinesAreSkippedAndCountedIfThatIsThePolicy() throws Exception {
     URI file = write("1\ntwo\n3\nfour\n");
     try (FileSource<Integer> source =
-        FileSource.lines(file, Integer::parseInt).onBrokenLine(BrokenLines.SKIP).build()) {
+        FileSource.lines(file, Integer::parseInt).onBadRecord(BadRecordPolicy.skip()).build()) {
       source.open(new FakeTaskContext());
       List<Integer> read = new ArrayList<>();
       drain(source, read);

@@ -1,6 +1,7 @@
 package io.cairn.api.files;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -29,13 +30,11 @@ import java.util.function.Function;
 import org.slf4j.LoggerFactory;
 
 /** Drives the instances of a file source on a clock of its own, with checkpoints and restarts. */
-@SuppressWarnings("deprecation") // also tests the former ways to handle bad records
 final class SourceRun implements AutoCloseable {
   /** The output refuses this line, as that of an agent does one without a timestamp. */
   static final String UNTIMED = "no timestamp";
 
   final List<String> read = new ArrayList<>();
-  final List<BrokenLine> brokenLines = new ArrayList<>();
   final List<DeadLetter> deadLetters = new ArrayList<>();
 
   /** These hold for the next {@link #start}. */
@@ -173,11 +172,8 @@ final class SourceRun implements AutoCloseable {
 
     @Override
     public <S> void emit(SideOutput<S> side, S record) {
-      if (side.equals(DeadLetter.OUTPUT)) {
-        deadLetters.add((DeadLetter) record);
-      } else {
-        brokenLines.add((BrokenLine) record);
-      }
+      assertEquals(DeadLetter.OUTPUT, side);
+      deadLetters.add((DeadLetter) record);
     }
   }
 }

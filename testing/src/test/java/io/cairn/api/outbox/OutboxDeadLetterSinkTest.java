@@ -362,17 +362,6 @@ class OutboxDeadLetterSinkTest {
   }
 
   @Test
-  void noFineMarkIsWrittenWhileAnOlderReleaseMayReadIt() throws Exception {
-    OutboxAttempt attempt = attempt(FakeTaskState.NONE, 0, 1);
-    attempt.context.atLevel(6);
-    attempt.open().checkpoint("one", "bad");
-
-    assertThrows(IllegalStateException.class, attempt::deliver);
-
-    assertEquals(List.of(0L), List.copyOf(store.marks.values()));
-  }
-
-  @Test
   void afterARescaleNewerRecordsWaitForAnOutboxThatHasStoppedAtARefusedRecord() throws Exception {
     store.comparesMarks = true;
     OutboxAttempt before = start(FakeTaskState.NONE);

@@ -73,20 +73,6 @@ class OutboxMarksTest {
   }
 
   @Test
-  void nothingIsSealedWhileAnOlderReleaseMayGoOn() throws Exception {
-    FakeTaskState checkpoint =
-        OutboxAttempt.open(store, 1, 1, FakeTaskState.NONE).checkpoint("one");
-
-    OutboxAttempt next =
-        new OutboxAttempt(
-            store, FakeTaskContext.of(0, 1).inJob(1).inAttempt(2).restoring(checkpoint));
-    next.context.atLevel(6);
-    next.open().deliver();
-
-    assertEquals(Set.of(0L, 1L), Set.copyOf(store.marks.values()));
-  }
-
-  @Test
   void anInstanceWithoutOutputDoesNotDependOnOldMarksForLong() throws Exception {
     FakeTaskState cut = OutboxAttempt.open(store, 1, 1, FakeTaskState.NONE).checkpoint("one");
     new OutboxAttempt(store, FakeTaskContext.of(0, 2).inJob(1).inAttempt(2).restoring(cut))

@@ -64,7 +64,7 @@ public final class AgentDrainCommand implements Callable<Integer> {
                 .await("the agent keeps draining")
             : admin.ask(client -> client.agent(agent));
     JsonNode json = now.map(admin::json).orElseGet(JsonNodeFactory.instance::objectNode);
-    admin.show(spec, json, shown -> List.of(line(agent, now.map(DrainWait::tasksOf).orElse(0))));
+    admin.show(spec, json, shown -> List.of(line(agent, now.map(AgentInfo::tasks).orElse(0))));
     return ExitCode.OK;
   }
 

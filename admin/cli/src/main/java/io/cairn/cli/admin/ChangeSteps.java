@@ -57,11 +57,7 @@ final class ChangeSteps {
   }
 
   CheckInfo check(JobRequest request) throws InterruptedException {
-    try {
-      return client.check(request);
-    } catch (AdminException e) {
-      throw Deployments.explained(e);
-    }
+    return client.check(request);
   }
 
   /** Shows the result of a check, and ends the command if an operator has failed. */

@@ -122,7 +122,7 @@ public final class DrainWait {
   private boolean look(CopyWatch watch) throws InterruptedException {
     try {
       found = client.agent(agent);
-      jobs = copies();
+      jobs = client.copies();
       return true;
     } catch (AdminException e) {
       if (e.isForbidden() || watch.isOverdue()) {
@@ -130,26 +130,6 @@ public final class DrainWait {
       }
       return false;
     }
-  }
-
-  private List<JobCopyInfo> copies() throws InterruptedException {
-    try {
-      return client.copies();
-    } catch (AdminException e) {
-      if (!e.isNotFound()) {
-        throw e;
-      }
-      // Releases before 0.4.0 do not have this route, and copy no state.
-      return List.of();
-    }
-  }
-
-  /**
-   * Returns an agent's number of tasks. Coordinators of older versions report only the number of
-   * used slots. In those versions, each task uses one slot.
-   */
-  static int tasksOf(AgentInfo agent) {
-    return agent.tasks() > 0 ? agent.tasks() : agent.usedSlots();
   }
 
   private Optional<Obstacle> tasks() {
@@ -161,7 +141,7 @@ public final class DrainWait {
         missingBytes += job.move().missingBytes();
       }
     }
-    int tasks = found.map(DrainWait::tasksOf).orElse(0);
+    int tasks = found.map(AgentInfo::tasks).orElse(0);
     return tasks == 0
         ? Optional.empty()
         : Optional.of(new Obstacle("still has " + tasks + " tasks", describe(moves), missingBytes));

@@ -218,7 +218,6 @@ public final class MemberCommand implements Runnable {
     }
     List<String> lines = new ArrayList<>(table.lines(look));
     lines.addAll(details);
-    lines.addAll(ComparisonNote.of(members));
     return lines;
   }
 }

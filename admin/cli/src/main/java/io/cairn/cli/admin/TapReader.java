@@ -5,8 +5,6 @@ import io.cairn.admin.AdminException;
 import io.cairn.admin.TapOptions;
 import io.cairn.admin.answer.TapInfo;
 import io.cairn.admin.answer.TapPage;
-import io.cairn.cli.CliException;
-import io.cairn.process.ExitCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -90,16 +88,7 @@ final class TapReader {
   }
 
   private TapInfo openFirst() throws InterruptedException {
-    TapInfo tap;
-    try {
-      tap = client.job(job).openTap(operator, options);
-    } catch (AdminException e) {
-      if (e.isUnknownPath()) {
-        throw new CliException(
-            ExitCode.FAILED, "the coordinators' release has no taps; upgrade them first", e);
-      }
-      throw e;
-    }
+    TapInfo tap = client.job(job).openTap(operator, options);
     first = tap;
     open = tap;
     begunNanos = System.nanoTime();

@@ -3,7 +3,6 @@ package io.cairn.cli.checkpoint;
 import io.cairn.admin.answer.CheckpointCounts;
 import io.cairn.admin.answer.CheckpointHistory;
 import io.cairn.admin.answer.CheckpointInfo;
-import io.cairn.admin.answer.GraphInfo;
 import io.cairn.cli.checkpoint.WatchedCheckpoint.WatchedTask;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
@@ -99,11 +98,9 @@ final class CheckpointLines {
   /**
    * Renders a checkpoint with its tasks.
    *
-   * @param edges the edges of the job's graph, or an empty list if they are not known
    * @param limit how many of the slowest tasks to list
    */
-  static List<String> detail(
-      String job, CheckpointInfo c, List<GraphInfo.Edge> edges, int limit, Look look) {
+  static List<String> detail(String job, CheckpointInfo c, int limit, Look look) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "checkpoint "
@@ -120,7 +117,7 @@ final class CheckpointLines {
             + ", attempt "
             + c.attempt()
             + (c.base() == 0 ? ", full" : ", base " + c.base()));
-    LateBarrier.describe(c, edges).ifPresent(late -> lines.add("late       " + late));
+    LateBarrier.describe(c).ifPresent(late -> lines.add("late       " + late));
     lines.add("requested  " + look.since(c.requestedAt()));
     lines.add(
         "progress   "

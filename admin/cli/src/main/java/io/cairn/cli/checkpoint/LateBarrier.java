@@ -2,24 +2,18 @@ package io.cairn.cli.checkpoint;
 
 import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.admin.answer.CheckpointInfo.Task;
-import io.cairn.admin.answer.GraphInfo;
 import io.cairn.cli.terminal.Words;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 
 /**
- * Finds the task or operator whose late barrier delays a checkpoint. A task whose barrier alignment
- * takes long is not the cause of the delay. It is only waiting for a barrier from upstream.
+ * Finds the task whose late barrier delays a checkpoint. A task whose barrier alignment takes long
+ * is not the cause of the delay. It is only waiting for a barrier from upstream.
  *
  * <p>While a task is aligning, the leader reports which upstream task it waits for. Afterwards it
- * reports how long each task delayed the barrier. Releases before 0.4.0 report only the duration of
- * the alignment, from which this class infers the late operator. It has no side effects.
+ * reports how long each task delayed the barrier. This class has no side effects.
  */
 final class LateBarrier {
   /** Alignments that take at least this long are explained to the user. Shorter ones are normal. */
@@ -27,23 +21,13 @@ final class LateBarrier {
 
   private LateBarrier() {}
 
-  /** Returns whether {@link #describe} needs the job's edges for this checkpoint. */
-  static boolean needsEdges(CheckpointInfo checkpoint) {
-    return longestAlignment(checkpoint).isPresent();
-  }
-
-  /**
-   * Returns a sentence that names the late barrier, or an empty result if no barrier was late.
-   *
-   * @param edges the edges of the job's graph, or an empty list if they are not known
-   */
-  static Optional<String> describe(CheckpointInfo checkpoint, List<GraphInfo.Edge> edges) {
+  /** Returns a sentence that names the late barrier, or an empty result if no barrier was late. */
+  static Optional<String> describe(CheckpointInfo checkpoint) {
     return awaitedNow(checkpoint)
         .or(
             () ->
                 longest(checkpoint, Task::barrierDelayMillis)
-                    .map(task -> measured(task, checkpoint)))
-        .or(() -> longestAlignment(checkpoint).map(task -> inferred(task, checkpoint, edges)));
+                    .map(task -> measured(task, checkpoint)));
   }
 
   /**
@@ -92,66 +76,5 @@ final class LateBarrier {
       }
     }
     return longest;
-  }
-
-  private static String inferred(
-      Task waiting, CheckpointInfo checkpoint, List<GraphInfo.Edge> edges) {
-    long millis = waiting.alignMillis();
-    Map<String, Long> alignments = new HashMap<>();
-    for (Task task : checkpoint.tasks()) {
-      alignments.merge(task.operator(), task.alignMillis(), Math::max);
-    }
-    List<String> suspects = lastInputs(waiting.operator(), edges);
-    // An input operator may itself have waited for a barrier. If it waited at least half as long as
-    // the waiting task, it only passed the delay on. Continue the search with that operator's
-    // inputs.
-    for (int step = 0; step < edges.size(); step++) {
-      Optional<List<String>> upstream =
-          suspects.stream()
-              .filter(input -> alignments.getOrDefault(input, 0L) >= millis / 2)
-              .map(input -> lastInputs(input, edges))
-              .filter(inputs -> !inputs.isEmpty())
-              .findFirst();
-      if (upstream.isEmpty()) {
-        break;
-      }
-      suspects = upstream.get();
-    }
-    String late =
-        suspects.isEmpty()
-            ? "the barrier from an input of " + waiting.operator()
-            : "most likely the barrier from " + String.join(" or ", suspects);
-    return late + "; " + waiting.name() + " waited " + Words.millis(millis) + " for it";
-  }
-
-  /**
-   * Returns those inputs of an operator whose barrier can be the last to arrive. If input A is also
-   * upstream of input B, then A is left out, because B sends its barrier only after it has received
-   * A's.
-   */
-  private static List<String> lastInputs(String operator, List<GraphInfo.Edge> edges) {
-    Set<String> inputs = inputs(operator, edges);
-    Set<String> furtherUpstream = new HashSet<>();
-    inputs.forEach(input -> addUpstream(input, edges, furtherUpstream));
-    return inputs.stream().filter(input -> !furtherUpstream.contains(input)).toList();
-  }
-
-  private static void addUpstream(
-      String operator, List<GraphInfo.Edge> edges, Set<String> upstream) {
-    for (String input : inputs(operator, edges)) {
-      if (upstream.add(input)) {
-        addUpstream(input, edges, upstream);
-      }
-    }
-  }
-
-  private static Set<String> inputs(String operator, List<GraphInfo.Edge> edges) {
-    Set<String> inputs = new LinkedHashSet<>();
-    for (GraphInfo.Edge edge : edges) {
-      if (edge.to().equals(operator)) {
-        inputs.add(edge.from());
-      }
-    }
-    return inputs;
   }
 }

@@ -1,14 +1,11 @@
 package io.cairn.cli.checkpoint;
 
-import io.cairn.admin.AdminException;
 import io.cairn.admin.JobClient;
 import io.cairn.admin.answer.CheckpointInfo;
-import io.cairn.admin.answer.GraphInfo;
 import io.cairn.cli.CliException;
 import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.client.CheckpointName;
 import io.cairn.process.ExitCode;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -68,13 +65,10 @@ final class ShowCommand implements Callable<Integer> {
     OptionalLong named = name.id(admin);
     long id = named.isPresent() ? named.getAsLong() : newest(job);
     CheckpointInfo checkpoint = admin.askJob(job, client -> client.checkpoint(id));
-    boolean needsEdges =
-        !admin.output().format().isForPrograms() && LateBarrier.needsEdges(checkpoint);
-    List<GraphInfo.Edge> edges = needsEdges ? readEdges(job) : List.of();
     admin.show(
         spec,
         checkpoint,
-        (answer, look) -> CheckpointLines.detail(job, answer, edges, Math.max(1, limit), look));
+        (answer, look) -> CheckpointLines.detail(job, answer, Math.max(1, limit), look));
     return ExitCode.OK;
   }
 
@@ -89,14 +83,5 @@ final class ShowCommand implements Callable<Integer> {
               + "' shows the others");
     }
     return id;
-  }
-
-  /** Reads the edges of the job's graph. If that fails, the checkpoint is shown without them. */
-  private List<GraphInfo.Edge> readEdges(String job) throws InterruptedException {
-    try {
-      return admin.client().job(job).info().edges();
-    } catch (AdminException unavailable) {
-      return List.of();
-    }
   }
 }

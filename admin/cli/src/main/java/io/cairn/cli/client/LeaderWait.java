@@ -3,7 +3,6 @@ package io.cairn.cli.client;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
 import io.cairn.admin.answer.ClusterInfo;
-import io.cairn.protocol.FormatLevel;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -16,11 +15,8 @@ final class LeaderWait {
   /** Flink's client repeats a request for about this long. */
   static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  /** After an election, the format level is awaited this long. It usually rises within a second. */
-  private static final Duration GRACE = Duration.ofSeconds(30);
-
-  /** A cluster that already had a leader may be held at its first level on purpose. */
-  private static final Duration SHORT_GRACE = Duration.ofSeconds(5);
+  /** The format level usually rises within a second, but a cluster may be held below on purpose. */
+  private static final Duration GRACE = Duration.ofSeconds(5);
 
   private static final long POLL_MILLIS = 250;
 
@@ -39,7 +35,7 @@ final class LeaderWait {
     requireAnswer(client);
     for (boolean first = true; ; first = false) {
       try {
-        awaitFormatLevel(client, client.cluster(), first ? SHORT_GRACE : GRACE);
+        awaitFormatLevel(client, client.cluster());
         return;
       } catch (AdminException e) {
         if (e.isRefusal()) {
@@ -63,15 +59,15 @@ final class LeaderWait {
   }
 
   /**
-   * A new cluster begins at the first format level, at which it refuses most jobs. Its leader
-   * raises the level when it has heard from all coordinators.
+   * A new cluster begins one format level low, where its first jobs would lack the newest
+   * safeguards. Its leader raises the level when it has heard from all coordinators.
    */
-  private static void awaitFormatLevel(AdminClient client, ClusterInfo first, Duration grace)
+  private static void awaitFormatLevel(AdminClient client, ClusterInfo first)
       throws InterruptedException {
-    long deadline = System.nanoTime() + grace.toNanos();
+    long deadline = System.nanoTime() + GRACE.toNanos();
     ClusterInfo cluster = first;
-    while (cluster.formatLevel() == FormatLevel.FIRST
-        && cluster.newestFormatLevel() > FormatLevel.FIRST
+    while (cluster.formatLevel() < cluster.newestFormatLevel()
+        && client.jobs().isEmpty()
         && System.nanoTime() - deadline < 0) {
       Thread.sleep(POLL_MILLIS);
       cluster = client.cluster();

@@ -149,10 +149,7 @@ public final class BackupCommand implements Callable<Integer> {
     try {
       admin.client().job(job.id()).reportBackup(succeeded);
     } catch (AdminException e) {
-      // A cluster of an earlier release, or one that is being upgraded, keeps no such record.
-      if (!e.isUnknownPath() && !e.code().equals("format-level")) {
-        note("the cluster has not recorded the result for " + job.name() + ": " + e.getMessage());
-      }
+      note("the cluster has not recorded the result for " + job.name() + ": " + e.getMessage());
     }
   }
 

@@ -39,7 +39,7 @@ import java.util.concurrent.Future;
  * others from being collected. One thread calls {@link #collect} once.
  *
  * <p>Whatever may quote a record is read below {@code redacted/}, where even an admin gets a
- * viewer's texts. A coordinator of release 0.5.0 or earlier refuses that path.
+ * viewer's texts.
  */
 final class ReportContent {
   /** So many members or jobs are asked at once. The cluster may already be in trouble. */
@@ -51,7 +51,6 @@ final class ReportContent {
   /** The details of so many jobs are collected, beginning with those that have not ended. */
   private static final int MAX_JOBS = 100;
 
-  private static final String TOO_OLD = "a coordinator's release is too old for this";
   private static final String STALE = "consistency=stale";
 
   private final AdminOptions admin;
@@ -63,7 +62,6 @@ final class ReportContent {
   /** The coordinators that answer and can redact, by their ids. */
   private final Map<String, Source> sources = new ConcurrentHashMap<>();
 
-  private volatile boolean hasOldCoordinator;
   private volatile boolean tunnelled;
 
   private record Source(AdminClient client, long appliedIndex) {}
@@ -94,12 +92,7 @@ final class ReportContent {
     }
     // Only a leader answers this. If none does, its other routes would only run into timeouts.
     boolean led = json("copies.json", source, "copies").isPresent();
-    if (hasOldCoordinator) {
-      // The alarms quote the other coordinators, and an old one may not mark what is private.
-      archive.lacks("health.json", TOO_OLD);
-    } else {
-      json("health.json", source, "health?" + STALE);
-    }
+    json("health.json", source, "health?" + STALE);
     json("cluster.json", source, "cluster?" + STALE);
     json("leaders.json", source, "leaders?limit=1000&" + STALE);
     json("timeline.json", source, "timeline?limit=5000&" + STALE);
@@ -107,7 +100,7 @@ final class ReportContent {
     if (led) {
       forEach(cluster.agents(), agent -> agent(source, agent));
     } else {
-      archive.lacks("agents/", hasOldCoordinator ? TOO_OLD : "only a leader can ask the agents");
+      archive.lacks("agents/", "only a leader can ask the agents");
     }
     json("agents.json", source, led ? "agents" : "agents?" + STALE)
         .map(all -> Answers.read(all, Listing.Agents.class).agents())
@@ -251,11 +244,7 @@ final class ReportContent {
     try {
       return Optional.of(request.send());
     } catch (AdminException | CliException e) {
-      boolean old = e instanceof AdminException refusal && refusal.isUnknownPath();
-      if (old) {
-        hasOldCoordinator = true;
-      }
-      archive.lacks(name, old ? TOO_OLD : String.valueOf(e.getMessage()));
+      archive.lacks(name, String.valueOf(e.getMessage()));
       return Optional.empty();
     }
   }

@@ -5,7 +5,6 @@ import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.admin.answer.ClusterInfo;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.MemberHealth;
-import io.cairn.cli.admin.ComparisonNote;
 import io.cairn.cli.terminal.Colours;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
@@ -140,7 +139,6 @@ final class StatusLines {
           m.release());
     }
     lines.addAll(table.lines(look));
-    lines.addAll(ComparisonNote.of(status.members()));
     lines.add("");
   }
 

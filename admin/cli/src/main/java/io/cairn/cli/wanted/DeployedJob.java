@@ -1,7 +1,6 @@
 package io.cairn.cli.wanted;
 
 import io.cairn.admin.AdminClient;
-import io.cairn.admin.AdminException;
 import io.cairn.admin.answer.DefinitionInfo;
 import io.cairn.admin.answer.JobInfo;
 import java.util.Map;
@@ -20,12 +19,7 @@ public record DeployedJob(
     int keyGroups) {
   /** Completes a job's description with its definition and its settings. */
   public static DeployedJob read(AdminClient client, JobInfo job) throws InterruptedException {
-    DefinitionInfo definition;
-    try {
-      definition = client.job(job.id()).definition();
-    } catch (AdminException e) {
-      throw Deployments.explained(e);
-    }
+    DefinitionInfo definition = client.job(job.id()).definition();
     return new DeployedJob(
         job,
         JobVersion.of(definition),

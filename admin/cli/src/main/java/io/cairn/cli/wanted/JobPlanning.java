@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,8 +50,7 @@ public final class JobPlanning {
     GraphInfo graph =
         new WantedParallelism(wanted.operators(), unreadParallelism(version), rescaled)
             .applyTo(graphs.of(version));
-    SortedMap<String, Long> settings =
-        Deployments.settingsFor(client, wanted.entryClass(), wanted.settings());
+    SortedMap<String, Long> settings = new TreeMap<>(wanted.settings());
     return old == null
         ? JobChange.first(version, graph, settings)
         : JobChange.from(old, version, graph, settings, rescaled, dropsState);

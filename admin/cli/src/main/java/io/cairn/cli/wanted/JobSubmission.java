@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A request to submit a job. To find the job's graph, {@link #submit} runs the job's definition in
@@ -50,7 +51,6 @@ public record JobSubmission(
     Policy policy,
     Restore restore,
     List<Path> libraries) {
-
   private static final String STANDBY_COPIES = "standbyCopies";
 
   /** Copies the list. */
@@ -176,12 +176,7 @@ public record JobSubmission(
 
     return post(
         client,
-        new JobRequest(
-            name,
-            code,
-            graph,
-            Deployments.settingsFor(client, entryClass, policy.settings()),
-            restore),
+        new JobRequest(name, code, graph, new TreeMap<>(policy.settings()), restore),
         needed);
   }
 
@@ -195,49 +190,8 @@ public record JobSubmission(
         needed.uploadMissing(client);
         return client.submit(request);
       }
-      JobRequest plain = forOlderRelease(request);
-      if (refused.isRefusal()
-          && String.valueOf(refused.getMessage()).contains("is not a known field")
-          && !plain.equals(request)) {
-        return post(client, plain, needed);
-      }
       throw refused;
     }
-  }
-
-  /**
-   * Leaves out the fields that coordinators of earlier releases refuse, as far as the job runs the
-   * same without them.
-   */
-  private static JobRequest forOlderRelease(JobRequest request) {
-    GraphInfo graph = request.graph();
-    boolean isFlink = graph.operators().get(0).assignsState(); // Such a job needs 0.4.0 anyway.
-    List<GraphInfo.Edge> edges =
-        graph.edges().stream()
-            .map(
-                edge ->
-                    isFlink
-                        ? edge
-                        : new GraphInfo.Edge(
-                            edge.from(), edge.to(), edge.partitioning(), false, ""))
-            .toList();
-    List<GraphInfo.Operator> operators =
-        graph.operators().stream()
-            .map(
-                one ->
-                    new GraphInfo.Operator(
-                        one.id(), one.kind(), one.parallelism(), one.fixed(), one.maxParallelism()))
-            .toList();
-    Map<String, Long> settings = new HashMap<>(request.settings());
-    settings.remove(STANDBY_COPIES, 0L);
-    return new JobRequest(
-        request.name(),
-        request.code(),
-        // Release 0.5.0 knows the traits, so the first retry lacks only the mark beginsAgain.
-        new GraphInfo(
-            graph.beginsAgain() ? graph.operators() : operators, edges, graph.keyGroups()),
-        settings,
-        request.restore());
   }
 
   /** Runs the job's definition in this process, and returns its graph. */

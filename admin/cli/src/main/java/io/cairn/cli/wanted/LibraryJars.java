@@ -103,27 +103,11 @@ public final class LibraryJars {
    * @throws AdminException if the cluster does not support libraries yet, or refuses one
    */
   void uploadMissing(AdminClient client) throws IOException, InterruptedException {
-    for (String missing : askForMissing(client)) {
+    for (String missing : client.missingLibraries(refs())) {
       Path file = files.get(missing);
       if (file != null && !client.uploadLibrary(file).sha256().equals(missing)) {
         throw new IOException("the library " + file + " has changed during the submission");
       }
-    }
-  }
-
-  private List<String> askForMissing(AdminClient client) throws InterruptedException {
-
-    try {
-      return client.missingLibraries(refs());
-    } catch (AdminException e) {
-      if (e.isNotFound()) {
-        throw new AdminException(
-            "a job with libraries needs format level 10, but a coordinator runs an older release;"
-                + " upgrade all coordinators and agents first",
-            409,
-            "format-level");
-      }
-      throw e;
     }
   }
 

@@ -172,31 +172,6 @@ class JobStartTest {
   }
 
   @Test
-  void aCoordinatorOfAnOlderReleaseIsAskedAgainWithoutTheFieldsThatItRefuses(
-      @TempDir Path directory) throws Exception {
-    Path jar = Files.write(directory.resolve("job.jar"), new byte[] {1});
-    try (RecordedApi api = new RecordedApi()) {
-      api.record("POST /api/v1/jars", 200, "{\"sha256\":\"00\"}")
-          .record(
-              "POST /api/v1/jobs",
-              400,
-              "{\"code\":\"invalid\",\"detail\":\"side is not a known field\"}");
-      List<String> words = new ArrayList<>(List.of("job", "submit", jar.toString()));
-      words.addAll(List.of("--coordinators", api.address(), "--name", "old"));
-      words.addAll(List.of("--class", WithDeadLetters.class.getName()));
-
-      int unused = run(words, new StringWriter(), new StringWriter());
-
-      assertEquals(
-          List.of(true, false),
-          api.asked().stream()
-              .filter(request -> request.startsWith("POST /api/v1/jobs"))
-              .map(request -> request.contains("\"side\""))
-              .toList());
-    }
-  }
-
-  @Test
   void aSubmissionThatUndoesARescaleSaysSo(@TempDir Path directory) throws Exception {
     Path jar = Files.write(directory.resolve("job.jar"), new byte[] {1});
     String submitted =

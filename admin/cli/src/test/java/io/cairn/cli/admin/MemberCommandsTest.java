@@ -160,16 +160,6 @@ final class MemberCommandsTest {
   }
 
   @Test
-  void anOlderCoordinatorsVerdictComesWithAWarningIfNoNewerOneAnswers() throws Exception {
-    try (RecordedApi failing = new RecordedApi()) {
-      api.record("GET /api/v1/health", 200, compared("diverged", "DIFFERS", failing.address(), ""));
-      assertEquals(ExitCode.FAILED, run("health"));
-      assertEquals(List.of("GET /api/v1/health "), failing.asked());
-      assertTrue(out.toString().contains("This comparison is void if"), out.toString());
-    }
-  }
-
-  @Test
   void aDifferenceThatANewerCoordinatorFindsIsNotAskedAboutAgain() {
     api.record("GET /api/v1/health", 200, compared("diverged", "DIFFERS", api.address(), "ff"));
     assertEquals(ExitCode.FAILED, run("health"));

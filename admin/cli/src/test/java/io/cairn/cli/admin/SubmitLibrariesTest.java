@@ -146,15 +146,6 @@ class SubmitLibrariesTest {
   }
 
   @Test
-  void anOlderCoordinatorIsNamedAsTheCause() throws Exception {
-    try (RecordedApi api = new RecordedApi()) {
-      assertEquals(ExitCode.FAILED, submit(api, "lib"));
-      assertTrue(err.toString().contains("libraries needs format level 10"), err::toString);
-      assertEquals(1, api.asked().stream().filter(call -> call.startsWith("POST")).count());
-    }
-  }
-
-  @Test
   void whatIsNoLibraryIsRefusedBeforeAnythingIsSent() throws Exception {
     Map<String, String> refusals =
         Map.of(

@@ -3,54 +3,27 @@ package io.cairn.cli.checkpoint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.Answers;
 import io.cairn.admin.answer.CheckpointHistory;
 import io.cairn.admin.answer.CheckpointInfo;
-import io.cairn.admin.answer.GraphInfo;
-import io.cairn.cli.CairnMain;
-import io.cairn.cli.admin.RecordedApi;
 import io.cairn.cli.terminal.Look;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class CheckpointLinesTest {
   private static final Look TERMINAL = new Look(false, false, true, 80, 24, Instant.EPOCH);
   private static final Look PIPE = new Look(false, false, false, 80, 24, Instant.EPOCH);
-  private static final JsonNode EDGES =
-      edges(
-          "orders priced",
-          "rates priced",
-          "priced daily",
-          "orders dead-letters",
-          "priced dead-letters",
-          "daily dead-letters");
 
   private final ObjectNode checkpoint =
       JsonNodeFactory.instance.objectNode().put("id", 86).put("state", "COMPLETED");
 
-  private static JsonNode edges(String... pairs) {
-    ArrayNode edges = JsonNodeFactory.instance.arrayNode();
-    for (String pair : pairs) {
-      edges.addObject().put("from", pair.split(" ", -1)[0]).put("to", pair.split(" ", -1)[1]);
-    }
-    return edges;
-  }
-
   private CheckpointInfo read() {
     return Answers.read(checkpoint, CheckpointInfo.class);
-  }
-
-  private static List<GraphInfo.Edge> read(JsonNode edges) {
-    return edges.valueStream().map(edge -> Answers.read(edge, GraphInfo.Edge.class)).toList();
   }
 
   private ObjectNode task(String operator, long alignMillis) {
@@ -64,29 +37,11 @@ final class CheckpointLinesTest {
   }
 
   @Test
-  @Tag("slow")
-  void showNamesTheLateBarrierBeforeTheTaskThatWaited() throws Exception {
-    task("daily", 3);
-    task("dead-letters", 3_913);
-    StringWriter out = new StringWriter();
-    try (RecordedApi api = new RecordedApi()) {
-      api.record("GET /api/v1/jobs/shop/checkpoints/86", 200, checkpoint.toString())
-          .record("GET /api/v1/jobs/shop", 200, "{\"edges\":" + EDGES + "}");
-      CairnMain.commandLine()
-          .setOut(new PrintWriter(out, true))
-          .execute("checkpoint", "show", "shop", "86", "--coordinators", api.address());
-    }
-    assertEquals(
-        "late       most likely the barrier from daily; dead-letters/0 waited 3913 ms for it",
-        out.toString().lines().toList().get(1));
-  }
-
-  @Test
   void theTaskThatDelayedTheBarrierIsNamedAndListedBeforeTheOneThatWaited() {
     task("dead-letters", 3_913);
     task("daily", 3).put("barrierDelayMillis", 3_900);
 
-    List<String> lines = CheckpointLines.detail("shop", read(), read(EDGES), 1, PIPE);
+    List<String> lines = CheckpointLines.detail("shop", read(), 1, PIPE);
 
     assertEquals(
         "late       daily/0 delayed the barrier by 3900 ms; dead-letters/0 waited for it",
@@ -95,46 +50,26 @@ final class CheckpointLinesTest {
   }
 
   @Test
-  void anInputThatWaitedItselfIsNotBlamed() {
-    task("priced", 3_000);
-    task("dead-letters", 3_100);
-    JsonNode edges =
-        edges("orders priced", "rates priced", "orders dead-letters", "priced dead-letters");
-    assertEquals(
-        Optional.of(
-            "most likely the barrier from orders or rates; dead-letters/0 waited 3100 ms for it"),
-        LateBarrier.describe(read(), read(edges)));
-  }
-
-  @Test
-  void withoutTheGraphOnlyTheWaitingTaskIsKnown() {
-    task("priced", 500);
-    assertEquals(
-        Optional.of("the barrier from an input of priced; priced/0 waited 500 ms for it"),
-        LateBarrier.describe(read(), List.of()));
-  }
-
-  @Test
   void duringAlignmentTheEndOfTheChainOfWaitingTasksIsNamed() {
     task("dead-letters", 0).putObject("aligning").put("awaited", "priced/0");
     task("priced", 0).putObject("aligning").put("awaited", "rates/0");
     assertEquals(
         Optional.of("the barrier from rates/0; priced/0 waits for it"),
-        LateBarrier.describe(read(), read(EDGES)));
+        LateBarrier.describe(read()));
   }
 
   @Test
   void aShortAlignmentNeedsNoExplanation() {
     task("priced", 99);
-    assertEquals(Optional.empty(), LateBarrier.describe(read(), read(EDGES)));
+    assertEquals(Optional.empty(), LateBarrier.describe(read()));
   }
 
   @Test
   void aDiscardedCheckpointReadsAsCompletedOnATerminalAndKeepsItsStateInAPipe() {
     checkpoint.put("state", "DISCARDED");
-    String shown = CheckpointLines.detail("shop", read(), read(EDGES), 20, TERMINAL).get(0);
+    String shown = CheckpointLines.detail("shop", read(), 20, TERMINAL).get(0);
     assertTrue(shown.startsWith("checkpoint 86 of shop: COMPLETED (no longer retained),"), shown);
-    String piped = CheckpointLines.detail("shop", read(), read(EDGES), 20, PIPE).get(0);
+    String piped = CheckpointLines.detail("shop", read(), 20, PIPE).get(0);
     assertTrue(piped.startsWith("checkpoint 86 of shop: DISCARDED,"), piped);
 
     CheckpointHistory list =

@@ -2,7 +2,6 @@ package io.cairn.cli.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.cli.CairnMain;
 import io.cairn.cli.admin.RecordedApi;
@@ -33,32 +32,6 @@ class BugReportCommandTest {
             file.toString(),
             "--coordinators=" + api.address(),
             "--request-timeout=60");
-  }
-
-  @Test
-  void anOldCoordinatorGivesItsMetricsButNoMessages() throws Exception {
-    Path file = directory.resolve("report.zip");
-    try (RecordedApi api = new RecordedApi()) {
-      api.record(
-              "GET /api/v1/cluster?consistency=stale",
-              200,
-              "{\"members\":[{\"id\":\"../c1\",\"admin\":\"" + api.address() + "\"}]}")
-          .record("GET /api/v1/replica", 200, "{\"id\":\"../c1\"}")
-          .record("GET /api/v1/redacted/replica", 404, "{\"code\":\"no-such-path\"}")
-          .record("GET /api/v1/redacted/health?consistency=stale", 200, "{}")
-          .record("GET /metrics", 200, "cairn_term 3\n");
-      assertEquals(ExitCode.OK, run(api, file), out::toString);
-    }
-    try (ZipFile zip = new ZipFile(file.toFile())) {
-      assertEquals(
-          List.of(
-              "cairn-report/coordinators/___c1/metrics.txt",
-              "cairn-report/releases.txt",
-              "cairn-report/missing.txt"),
-          zip.stream().map(ZipEntry::getName).toList());
-    }
-    assertTrue(
-        out.toString().contains("health.json: a coordinator's release is too old"), out::toString);
   }
 
   @Test

@@ -2,7 +2,6 @@ package io.cairn.agent.task;
 
 import io.cairn.agent.task.time.WatermarkValues;
 import io.cairn.api.EventTime;
-import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.entries.OperatorStateNames;
 import io.cairn.storage.state.OperatorStateStore;
 import java.io.IOException;
@@ -23,7 +22,7 @@ public final class SimulatedTime {
   public static <T> void begin(
       EventTime<T> rule, OperatorStateStore state, SourceCode<T> code, TaskOutput<T> output) {
     try {
-      SourceTime<T> time = new SourceTime<>(rule, state, more -> {}, FormatLevel.NEWEST);
+      SourceTime<T> time = new SourceTime<>(rule, state, more -> {});
       code.useWatermarks(time);
       output.useWatermarks(time);
     } catch (IOException e) {

@@ -9,10 +9,9 @@ package io.cairn.admin.answer;
  *     the coordinator that runs the comparison
  * @param stateHash the hash of the replica's state; empty if unknown
  * @param hashWithoutTexts the hash of that state without its texts for people, by which replicas
- *     are compared. It is empty if unknown, or if the replica or the coordinator that answers runs
- *     a release before 0.5.0
+ *     are compared. It is empty if unknown
  * @param detail a readable explanation; empty if the replica is healthy
- * @param release the release that the coordinator runs; empty if unknown or before 0.6.0
+ * @param release the release that the coordinator runs; empty if unknown
  */
 public record MemberHealth(
     String id,
@@ -28,12 +27,4 @@ public record MemberHealth(
     String stateHash,
     String hashWithoutTexts,
     String detail,
-    String release) {
-  /**
-   * Returns whether a coordinator of a release before 0.5.0 says that this replica differs. Such a
-   * coordinator also says so if the replicas differ only in the wording of their messages.
-   */
-  public boolean mayDifferOnlyInTexts() {
-    return verdict.equals("DIFFERS") && hashWithoutTexts.isEmpty();
-  }
-}
+    String release) {}

@@ -7,7 +7,6 @@ import io.cairn.agent.task.TaskIdentity;
 import io.cairn.agent.task.exchange.ElementReader;
 import io.cairn.agent.task.exchange.Elements;
 import io.cairn.agent.task.exchange.InFlightRecords;
-import io.cairn.api.SinceLevel;
 import io.cairn.api.bare.BareInFlight;
 import io.cairn.api.bare.BareOperator;
 import io.cairn.api.bare.ByteRange;
@@ -52,8 +51,7 @@ final class BareBacklog {
     BareInFlight offered = opened.inFlight().orElse(null);
     String id = identity.node().id();
     if (offered != null) {
-      // An agent of an earlier release would ignore the messages in a snapshot.
-      enabled = offered.isEnabled() && identity.spec().formatLevel() >= SinceLevel.BARE_IN_FLIGHT;
+      enabled = offered.isEnabled();
       operator = enabled || !batches.isEmpty() ? offered : null;
       offered.restore(batches);
     } else if (!batches.isEmpty() && !identity.spec().inherited().mayLose(id)) {

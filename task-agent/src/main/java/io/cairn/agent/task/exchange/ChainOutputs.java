@@ -4,8 +4,6 @@ import io.cairn.agent.channel.ChannelException;
 import io.cairn.agent.channel.ChannelLimits;
 import io.cairn.agent.channel.OutputChannel;
 import io.cairn.agent.task.time.WatermarkValues;
-import io.cairn.api.SinceLevel;
-import io.cairn.protocol.FormatLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -37,7 +35,6 @@ public final class ChainOutputs {
 
   private final Room room;
   private final int bufferBytes;
-  private final int formatLevel;
   private final List<OutputPort> ports = new ArrayList<>();
   private List<OutputPort> noted = new ArrayList<>();
   private List<OutputPort> flushed = new ArrayList<>();
@@ -78,18 +75,7 @@ public final class ChainOutputs {
    * @param channels the number of channels that will be added; more channels get smaller buffers
    */
   public ChainOutputs(Room room, int channels) {
-    this(room, channels, FormatLevel.NEWEST);
-  }
-
-  /**
-   * Creates the outputs of a chain in a cluster that may still have agents of an older release.
-   *
-   * @param formatLevel the version of the data formats that the cluster currently uses; it
-   *     determines whether a large record may be sent in pieces
-   */
-  public ChainOutputs(Room room, int channels, int formatLevel) {
     this.room = room;
-    this.formatLevel = formatLevel;
     this.bufferBytes =
         Math.max(
             SMALLEST_BUFFER,
@@ -195,20 +181,9 @@ public final class ChainOutputs {
    * Checks whether it is possible to send a record in pieces. This is needed for a record that is
    * too large for one buffer.
    *
-   * @throws IllegalArgumentException if the cluster's format level is too low for pieces, or if the
-   *     record exceeds the maximum size
+   * @throws IllegalArgumentException if the record exceeds the maximum size
    */
   void checkInPieces(int bytes) {
-    if (formatLevel < SinceLevel.TIMED_ROWS) {
-      throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
-              "a record has %,d bytes, more than %,d: upgrade all coordinators and agents"
-                  + " to this release, which raises the limit to %,d",
-              bytes,
-              Elements.MAX_RECORD_BYTES,
-              Elements.MAX_BYTES_IN_PIECES));
-    }
     if (bytes > Elements.MAX_BYTES_IN_PIECES) {
       throw new IllegalArgumentException(
           String.format(

@@ -1,8 +1,5 @@
 package io.cairn.agent.task.time;
 
-import io.cairn.api.MapState;
-import io.cairn.api.Serializers;
-import io.cairn.api.SinceLevel;
 import io.cairn.api.Timer;
 import io.cairn.api.Timers;
 import io.cairn.storage.state.KeyedStateStore;
@@ -21,11 +18,6 @@ import org.jspecify.annotations.Nullable;
  * called a row, and consists of a key, a time and a text called its tag. Each timer is one row. The
  * tag is the timer's name, or is empty if the timer has no name. Only the task's thread may use
  * this class.
- *
- * <p>The cluster's format level is the version of the data formats that it currently uses. Up to
- * level 5, the cluster may have agents of an older release, which store processing-time timers in a
- * map state. Such an agent may take over the task, and it reads only that map. So until the level
- * is higher than 5, this class writes the map in addition to the rows.
  */
 public final class KeyTimers implements Timers {
   /**
@@ -49,9 +41,6 @@ public final class KeyTimers implements Timers {
   private final String state;
   private final TimedRows rows;
 
-  /** The map state that older agents read, or null if no such agent can need it. */
-  private final @Nullable MapState<Long, Integer> older;
-
   private final Set<String> declared = new TreeSet<>();
   private @Nullable NamedTimers named;
   private long nowMillis;
@@ -72,26 +61,24 @@ public final class KeyTimers implements Timers {
     this.store = store;
     this.state = EVENT_TIME_ROWS;
     this.rows = store.timed(state);
-    this.older = null;
   }
 
-  /** Opens the processing-time timers in a cluster with the given format level. */
-  public KeyTimers(KeyedStateStore store, int formatLevel) {
+  private KeyTimers(KeyedStateStore store, TimedRows rows) {
     this.store = store;
     this.state = PROCESSING_TIME_ROWS;
-    boolean mixed = formatLevel < SinceLevel.TIMED_ROWS;
-    if (store.storedStates().contains(OLDER)) {
-      // An older agent may have changed the map since the rows were written, so the rows are
-      // rebuilt from the map.
-      boolean unused = store.drop(PROCESSING_TIME_ROWS);
-      rows = store.timedFrom(OLDER, PROCESSING_TIME_ROWS);
-      if (!mixed) {
-        unused = store.drop(OLDER);
-      }
-    } else {
-      rows = store.timed(PROCESSING_TIME_ROWS);
+    this.rows = rows;
+  }
+
+  /** Opens the processing-time timers, and converts the map that the first releases have stored. */
+  public static KeyTimers ofProcessingTime(KeyedStateStore store) {
+    if (!store.storedStates().contains(OLDER)) {
+      return new KeyTimers(store, store.timed(PROCESSING_TIME_ROWS));
     }
-    older = mixed ? store.map(OLDER, Serializers.longs(), Serializers.integers()) : null;
+    // A state may have both, and only the map was kept up to date by all agents.
+    boolean unused = store.drop(PROCESSING_TIME_ROWS);
+    TimedRows rows = store.timedFrom(OLDER, PROCESSING_TIME_ROWS);
+    unused = store.drop(OLDER);
+    return new KeyTimers(store, rows);
   }
 
   @Override
@@ -100,17 +87,11 @@ public final class KeyTimers implements Timers {
       return; // After the final watermark, a timer that sets itself again would fire forever.
     }
     rows.add(atMillis, NO_NAME);
-    if (older != null) {
-      older.put(atMillis, 1);
-    }
   }
 
   @Override
   public void cancel(long atMillis) {
     rows.remove(atMillis, NO_NAME);
-    if (older != null) {
-      older.remove(atMillis);
-    }
   }
 
   @Override
@@ -164,12 +145,6 @@ public final class KeyTimers implements Timers {
 
   /** Returns the timer with this name. Its methods apply to the current key. */
   public Timer named(String name) {
-    if (older != null) {
-      throw new IllegalStateException(
-          ("timer '%s': timers with names need format level %d; upgrade all coordinators"
-                  + " and agents to this release")
-              .formatted(name, SinceLevel.TIMED_ROWS));
-    }
     declared.add(name);
     NamedTimers all = named();
     return new Timer() {
@@ -229,11 +204,7 @@ public final class KeyTimers implements Timers {
       return false;
     }
     long atMillis = due.time();
-    if (due.tag().equals(NO_NAME)) {
-      if (older != null) {
-        older.remove(atMillis);
-      }
-    } else {
+    if (!due.tag().equals(NO_NAME)) {
       OptionalLong really = named().take(due.tag(), atMillis, byMillis);
       if (really.isEmpty()) {
         return true;

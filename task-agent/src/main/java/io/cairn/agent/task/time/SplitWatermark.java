@@ -198,7 +198,7 @@ public final class SplitWatermark implements WatermarkCombiner.Input {
   }
 
   /** Returns whether proofs advance this split's watermark once the idle timeout has passed. */
-  public boolean followsClock() {
+  private boolean followsClock() {
     return atEndSince != NONE && clock.isSet() && !settings.waitsWhenIdle();
   }
 

@@ -3,7 +3,6 @@ package io.cairn.agent.task.exchange;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.agent.channel.ChannelBuffer;
@@ -11,7 +10,6 @@ import io.cairn.agent.channel.ChannelLimits;
 import io.cairn.agent.task.ChainMachine;
 import io.cairn.agent.task.EndlessRoom;
 import io.cairn.agent.task.Listening;
-import io.cairn.api.SinceLevel;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -62,18 +60,6 @@ class ElementsTest {
     }
     assertFalse(reader.hasNext());
     assertTrue(sent.isEmpty());
-  }
-
-  @Test
-  void whereOlderAgentsReadARecordBeyondABufferIsRefusedByItsSize() {
-    int size = ChannelLimits.MAX_BUFFER_BYTES;
-    OutputPort older =
-        new ChainOutputs(new EndlessRoom(), 1, SinceLevel.TIMED_ROWS - 1)
-            .open(new Listening(new ArrayDeque<>()));
-    Exception e =
-        assertThrows(IllegalArgumentException.class, () -> older.record(new byte[size], size));
-    assertTrue(e.getMessage().contains("1,048,576 bytes"), e.getMessage());
-    assertTrue(e.getMessage().contains("upgrade all coordinators and agents"), e.getMessage());
   }
 
   @Test

@@ -2,11 +2,9 @@ package io.cairn.agent.task.time;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.cairn.api.MapState;
 import io.cairn.api.Serializers;
-import io.cairn.api.SinceLevel;
 import io.cairn.api.Timer;
 import io.cairn.storage.state.KeyedStateStore;
 import io.cairn.storage.state.StateResources;
@@ -15,14 +13,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class KeyTimersTest {
-  private static final int OLDER_LEVEL = SinceLevel.TIMED_ROWS - 1;
 
   @TempDir Path directory;
   private StateResources resources;
@@ -66,43 +62,21 @@ class KeyTimersTest {
   }
 
   @Test
-  void whileOlderAgentsMayTakeOverTheyFindAllThatTheyKnow() throws Exception {
-    KeyTimers timers = new KeyTimers(store, OLDER_LEVEL);
+  void theMapOfTheFirstReleasesReplacesRowsThatAreOutOfDate() throws Exception {
+    KeyTimers timers = KeyTimers.ofProcessingTime(store);
     store.setCurrentKey(key(1));
-    timers.set(10);
-    timers.set(20);
     timers.set(30);
-    timers.cancel(20);
-    assertEquals(List.of("1@10"), fired(timers, 10));
+    older().put(40L, 1);
     restore();
-
-    MapState<Long, Integer> older = older();
-    store.setCurrentKey(key(1));
-    TreeSet<Long> found = new TreeSet<>();
-    older.forEach((at, one) -> found.add(at));
-    assertEquals(new TreeSet<>(List.of(30L)), found);
-    older.remove(30L);
-    older.put(40L, 1);
-    restore();
-
-    timers = new KeyTimers(store, OLDER_LEVEL);
-    assertEquals(40, timers.nextAtMillis());
-    restore();
-    timers = new KeyTimers(store, SinceLevel.TIMED_ROWS);
+    timers = KeyTimers.ofProcessingTime(store);
     assertFalse(store.storedStates().contains("cairn.timers"));
     assertEquals(List.of("1@40"), fired(timers, 99));
     assertEquals(List.of(), fired(timers, Long.MAX_VALUE));
   }
 
   @Test
-  void namesWaitUntilEveryAgentKnowsThem() {
-    KeyTimers timers = new KeyTimers(store, OLDER_LEVEL);
-    assertThrows(IllegalStateException.class, () -> timers.named("close"));
-  }
-
-  @Test
   void aTimerWithANameIsPutOffTakenBackAndSetEarlier() throws Exception {
-    KeyTimers timers = new KeyTimers(store, SinceLevel.TIMED_ROWS);
+    KeyTimers timers = KeyTimers.ofProcessingTime(store);
     Timer close = timers.named("close");
     store.setCurrentKey(key(1));
     close.set(100);
@@ -122,7 +96,7 @@ class KeyTimersTest {
     assertEquals(OptionalLong.empty(), close.atMillis());
     restore();
 
-    KeyTimers restored = new KeyTimers(store, SinceLevel.TIMED_ROWS);
+    KeyTimers restored = KeyTimers.ofProcessingTime(store);
     assertEquals(List.of("4close@100"), fired(restored, 250));
     store.setCurrentKey(key(1));
     assertEquals(OptionalLong.of(300), restored.named("close").atMillis());

@@ -46,7 +46,7 @@ public final class InFlightLoss {
     for (String chain : removed) {
       for (int i = 0; i < job.parallelism(chain); i++) {
         try (StoredJob.Task task = job.open(chain, i)) {
-          if (hasRecords(task)) {
+          if (task.hasInFlightRecords()) {
             requireConsent(context, chain, "the job no longer has their chain");
             break;
           }
@@ -58,14 +58,6 @@ public final class InFlightLoss {
   private static boolean mayBeUnaligned(StoredJob job) throws IOException {
     try (StoredJob.Task control = job.open(Plan.CONTROL_ID, 0)) {
       return !control.operatorState(MARK, Serializers.bytes()).isEmpty();
-    }
-  }
-
-  private static boolean hasRecords(StoredJob.Task task) {
-    try {
-      return task.hasInFlightRecords();
-    } catch (NoSuchMethodError e) {
-      return false; // A cluster with an agent of release 0.5.0 stores no such records.
     }
   }
 

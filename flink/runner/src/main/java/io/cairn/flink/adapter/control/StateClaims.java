@@ -97,7 +97,7 @@ public final class StateClaims {
 
   /** Returns whether an operator's state is dropped, but only if it is empty. */
   public boolean mustHaveFinished(OperatorID old, BareContext context) {
-    return !byOldId.containsKey(old) && !UnfinishedWork.mayBeLost(() -> context.mayLoseWork());
+    return !byOldId.containsKey(old) && !context.mayLoseWork();
   }
 
   /**

@@ -5,7 +5,6 @@ import io.cairn.flink.adapter.plan.Plan;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -62,14 +61,5 @@ enum UnfinishedWork {
         ("unfinished work would be lost; use --to-cut, or accept that with --drop-state"
                 + " %s/cairn.unfinished: %s")
             .formatted(Plan.CONTROL_ID, work));
-  }
-
-  /** Asks the agent whether work may be lost. One of release 0.5.0 never objects. */
-  static boolean mayBeLost(BooleanSupplier question) {
-    try {
-      return question.getAsBoolean();
-    } catch (NoSuchMethodError e) {
-      return true;
-    }
   }
 }

@@ -99,18 +99,10 @@ final class UpgradeCheck {
     }
     if (!held.isEmpty()) {
       String states = UnfinishedWork.OTHER_STATE + String.join(", ", held);
-      check.report(new CheckFinding(kindOfHeldState(), states, ""));
+      check.report(new CheckFinding(CheckFinding.Kind.HOLDS_STATE, states, ""));
       throw UnfinishedWork.refusal(states);
     }
     return "the job keeps the state of " + kept + (kept == 1 ? " operator" : " operators");
-  }
-
-  private static CheckFinding.Kind kindOfHeldState() {
-    try {
-      return CheckFinding.Kind.HOLDS_STATE;
-    } catch (NoSuchFieldError e) { // The agent is of release 0.6.0.
-      return CheckFinding.Kind.UNFINISHED;
-    }
   }
 
   private void checkChain(Chain chain, StoredKeyedState keyed, Optional<StoredSubtask> subtask)
@@ -131,8 +123,7 @@ final class UpgradeCheck {
       } else if (claim.isPresent()) {
         kept++;
         if (subtask.isPresent() && !subtask.get().isClosed()) {
-          ContinuedFiles.refuse(
-              () -> check.isCutContinued(), subtask.get().stateOf(old.id()), loader);
+          ContinuedFiles.refuse(check.isCutContinued(), subtask.get().stateOf(old.id()), loader);
         }
         checkClaim(claim.get(), hasKeys);
       } else if (claims.isUnclaimed(old.id())) {
@@ -145,8 +136,7 @@ final class UpgradeCheck {
         List<String> states = new ArrayList<>(keyed.states(old.id()));
         subtask.ifPresent(one -> states.addAll(one.filledStates(old.id())));
         checkDropped(old.id(), UnfinishedWork.in(states));
-        if (UnfinishedWork.hasMoreThanTimers(states)
-            && !UnfinishedWork.mayBeLost(() -> check.mayLoseWork())) {
+        if (UnfinishedWork.hasMoreThanTimers(states) && !check.mayLoseWork()) {
           held.add(name); // A keyed state counts once it is declared.
         }
       }
@@ -165,7 +155,7 @@ final class UpgradeCheck {
     String text = (onlyTimers ? "any " : "") + UnfinishedWork.describe(work, claims.describe(old));
     if (claims.isUnclaimed(old)) {
       endangered.add(text);
-    } else if (UnfinishedWork.mayBeLost(() -> check.mayLoseWork())) {
+    } else if (check.mayLoseWork()) {
       check.report(CheckFinding.dropsData("unfinished work is lost: " + text));
     } else if (onlyTimers) {
       check.report(CheckFinding.notChecked("the rollback fails if there are " + text));

@@ -10,7 +10,6 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,11 +42,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class JobReporters implements FlinkInterfaces.Metrics {
   private static final Logger log = LoggerFactory.getLogger(JobReporters.class);
-
-  /** Whether the agent has {@link BareContext#measurements}, which release 0.5.0 lacks. */
-  public static final boolean AGENT_MEASURES =
-      Arrays.stream(BareContext.class.getMethods())
-          .anyMatch(method -> method.getName().equals("measurements"));
 
   /** A subtask from Kafka to Kafka has about 400 metrics, so this is room for 250 of those. */
   static final int MOST_METRICS = 100_000;
@@ -96,10 +90,6 @@ public final class JobReporters implements FlinkInterfaces.Metrics {
       Plan plan, BareContext task, ClassLoader loader) {
     JobReporters known = RUNNING.get(FlinkIds.jobId(task.task()));
     if (known == null && !ReporterSettings.of(plan.jobConfiguration()).isEmpty()) {
-      if (!AGENT_MEASURES) {
-        log.warn("the job's metric reporters need agents of release 0.6.0 or later");
-        return Optional.empty();
-      }
       known = new JobReporters(plan, task);
       RUNNING.put(known.id, known);
       task.onRelease("metric-reporters-" + known.id, known::close);

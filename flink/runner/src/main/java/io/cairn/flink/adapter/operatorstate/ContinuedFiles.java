@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import org.apache.flink.api.common.ExecutionConfig;
 import org.apache.flink.api.common.state.ListStateDescriptor;
 import org.apache.flink.api.common.typeutils.base.ListSerializer;
@@ -57,10 +56,9 @@ public final class ContinuedFiles {
    * @param continued asks the agent whether the state is that of such a cut
    * @throws JobDefinitionException if the restore would truncate a file, or miss one
    */
-  public static void refuse(
-      BooleanSupplier continued, OperatorSubtaskState state, ClassLoader loader)
+  public static void refuse(boolean continued, OperatorSubtaskState state, ClassLoader loader)
       throws IOException {
-    if (!answerOf(continued)) {
+    if (!continued) {
       return;
     }
     for (String name : STATES) {
@@ -80,14 +78,6 @@ public final class ContinuedFiles {
       throw new JobDefinitionException(
           "a file sink has files to compact in the cut, and a later version has compacted and"
               + " deleted them; roll back on today's state with --keep-state");
-    }
-  }
-
-  private static boolean answerOf(BooleanSupplier question) {
-    try {
-      return question.getAsBoolean();
-    } catch (NoSuchMethodError e) { // The agent is of release 0.6.0 or older.
-      return false;
     }
   }
 

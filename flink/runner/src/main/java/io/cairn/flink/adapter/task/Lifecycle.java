@@ -51,7 +51,7 @@ final class Lifecycle implements ControlClient.Listener {
   private final Gauges gauges;
   private LifecycleState state;
 
-  /** Is null on an agent of release 0.5.0, which knows no unaligned checkpoints of Flink jobs. */
+  /** Is null until the task has asked for it. */
   private @Nullable InFlight inFlight;
 
   /** The operator state, from its arrival until the operators have opened. */

@@ -183,7 +183,6 @@ final class MetricExport implements FlinkInterfaces.Metrics {
         counter.add(value.longValue() - counted);
         counted = value.longValue();
       } else if (value.longValue() < counted
-          && JobReporters.AGENT_MEASURES
           && counter instanceof BareMeasurements.FallingCounter falling) {
         falling.subtract(counted - value.longValue());
         counted = value.longValue();

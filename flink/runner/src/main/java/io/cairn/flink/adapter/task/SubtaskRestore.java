@@ -186,7 +186,7 @@ final class SubtaskRestore {
     TaskStateSnapshot restored = beginsAgain ? null : moved.restore(state, ids, share);
     if (restored != null) {
       for (var operator : restored.getSubtaskStateMappings()) {
-        ContinuedFiles.refuse(() -> context.isCutContinued(), operator.getValue(), loader);
+        ContinuedFiles.refuse(context.isCutContinued(), operator.getValue(), loader);
       }
     }
     SubtaskImport savepoint = imported;

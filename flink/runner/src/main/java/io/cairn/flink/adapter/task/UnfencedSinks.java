@@ -5,7 +5,6 @@ import io.cairn.api.bare.SinkGate;
 import io.cairn.flink.adapter.plan.ChainedOperator;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -29,10 +28,6 @@ import org.jspecify.annotations.Nullable;
  * notifications. Flink runs all of that through one executor, and this class is that executor.
  */
 final class UnfencedSinks implements StreamTaskActionExecutor {
-  /** Whether the agent has {@link BareContext#guardSinks}, which release 0.6.0 lacks. */
-  private static final boolean AGENT_GUARDS =
-      Arrays.stream(BareContext.class.getMethods())
-          .anyMatch(method -> method.getName().equals("guardSinks"));
 
   private final Set<OperatorID> ids;
   private final StreamTaskActionExecutor lock;
@@ -68,7 +63,7 @@ final class UnfencedSinks implements StreamTaskActionExecutor {
             .filter(wiring.plan()::lacksFencing)
             .map(ChainedOperator::id)
             .collect(Collectors.toSet());
-    return ids.isEmpty() || !AGENT_GUARDS ? lock : new UnfencedSinks(ids, lock, wiring.context());
+    return ids.isEmpty() ? lock : new UnfencedSinks(ids, lock, wiring.context());
   }
 
   /** Leads the records of a new chain through the gate, before its operators are opened. */

@@ -87,6 +87,6 @@ class ContinuedFilesTest {
   }
 
   private void check(boolean continued, OperatorSubtaskState state) throws IOException {
-    ContinuedFiles.refuse(() -> continued, state, getClass().getClassLoader());
+    ContinuedFiles.refuse(continued, state, getClass().getClassLoader());
   }
 }

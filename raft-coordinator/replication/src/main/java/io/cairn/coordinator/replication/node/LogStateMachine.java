@@ -33,6 +33,7 @@ import io.cairn.process.FaultHandler;
 import io.cairn.process.HostPort;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.process.logging.LogFields;
+import io.cairn.protocol.FormatLevel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -273,6 +274,9 @@ final class LogStateMachine extends StateMachineAdapter {
     }
     if (!applied.current().state().isBootstrapped()) {
       opening.add(new MemberEvent.Bootstrap(UUID.randomUUID().toString()));
+    }
+    if (!applied.current().state().hasLevel(FormatLevel.OLDEST_AT_WORK)) {
+      opening.add(new MemberEvent.FormatRaised(FormatLevel.OLDEST_AT_WORK));
     }
     opening.add(
         explanation.apply(new MemberEvent.LeaderStarted(term, settings.membership().selfId())));
