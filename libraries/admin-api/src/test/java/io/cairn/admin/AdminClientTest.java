@@ -111,24 +111,12 @@ class AdminClientTest {
   }
 
   @Test
-  void aCommandByIdReachesAReleaseThatDoesNotKnowThePrefix() throws Exception {
-    respond(404, NO_SUCH_JOB);
-    respond(200, "{\"id\": 7}");
-    respond(200, "{}");
-
-    client.job(7).cancel();
-
-    assertEquals(List.of("jobs/id:7/stop", "jobs/7", "jobs/7/stop"), paths);
-  }
-
-  @Test
   void aCommandByIdNeverReachesAJobWhoseNameIsThatNumber() {
     respond(404, NO_SUCH_JOB);
-    respond(200, "{\"id\": 3, \"name\": \"7\"}");
 
     assertThrows(AdminException.class, client.job(7)::cancel);
 
-    assertEquals(List.of("jobs/id:7/stop", "jobs/7"), paths);
+    assertEquals(List.of("jobs/id:7/stop"), paths);
   }
 
   @Test

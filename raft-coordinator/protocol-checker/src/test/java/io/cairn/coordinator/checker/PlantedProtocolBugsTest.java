@@ -147,7 +147,7 @@ class PlantedProtocolBugsTest {
 
   @Test
   void anOlderCheckpointCanCompleteAfterANewerOne() throws Exception {
-    assertFound("core", "invariant 4", edit("Decision", "other.id().compareTo(id) < 0", "false"));
+    assertFound("core", "invariant 4", edit("Draft", "other.id().compareTo(point) < 0", "false"));
   }
 
   @Test

@@ -51,6 +51,17 @@ final class ControlStateTest {
     assertThat(layout.descriptions())
         .containsOnlyKeys(SOURCE)
         .containsValue("TableSourceScan(table=[[orders]])");
+    assertThat(layout.meanings()).isEmpty();
+  }
+
+  @Test
+  void theLayoutWithMeaningsIsReadAndWrittenAsItIsStored() throws IOException {
+    byte[] stored;
+    try (InputStream in = getClass().getResourceAsStream("/golden/layout-2.bin")) {
+      stored = in.readAllBytes();
+    }
+    StoredLayout layout = StoredLayout.decode(stored);
+    assertThat(layout.meanings()).containsOnlyKeys(SOURCE).containsValue("aggregate=SUM(cents)");
     assertThat(layout.encode()).isEqualTo(stored);
   }
 
