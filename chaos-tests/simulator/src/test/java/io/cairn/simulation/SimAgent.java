@@ -198,7 +198,7 @@ final class SimAgent {
     public void view(JobView view) {
       hear(view.getTerm());
       jobs.view(view);
-      disk.takeWanted(view).forEach(this::resume);
+      uploads.view(view);
     }
 
     @Override
@@ -216,20 +216,6 @@ final class SimAgent {
     @Override
     public List<io.cairn.protocol.v1.JobCopies> copies() {
       return copier.report();
-    }
-
-    /** An earlier process of this agent took the snapshot. */
-    private void resume(SimDisk.Wanted wanted) {
-      SimDisk.Kept kept = wanted.kept();
-      world.count("upload resumed");
-      world.trace(id, "resumes task %d of checkpoint %d", kept.task(), kept.checkpoint());
-      int region = kept.deploy().getPlaces(kept.task()).getPart();
-      SimAttempt past = new SimAttempt(kept.deploy(), region, SimAgent.this);
-      if (disk.handle(kept) != null) {
-        uploads.acknowledge(past, kept.task(), wanted.running(), disk.handle(kept));
-      } else {
-        uploads.begin(past, kept.task(), wanted.running(), kept.state());
-      }
     }
 
     @Override
@@ -313,7 +299,6 @@ final class SimAgent {
     }
     life = World.Life.of(() -> crash("at a failpoint"));
     starts++;
-    disk.restarted();
     running = new Running();
     running.session.start(clusterId);
     world.trace(id, "starts, nonce %s", nonce());

@@ -11,7 +11,6 @@ import io.cairn.coordinator.state.model.RestoreOrigin;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.JobView;
-import io.cairn.protocol.v1.RunningCheckpoint;
 import io.cairn.protocol.v1.SinkCommitted;
 import io.cairn.protocol.v1.TaskPhase;
 import io.cairn.protocol.v1.TaskPlace;
@@ -54,9 +53,7 @@ final class SimAttempt implements HostedJobs.Host {
   private final Map<Integer, SimTask> tasks = new TreeMap<>();
   private final Map<Integer, SimChain> chainOf = new TreeMap<>();
   private final List<SimChain> chains = new ArrayList<>();
-  private final List<Local> locals = new ArrayList<>();
   private State state = State.PREPARING;
-  private long spokenOf;
   private long connectBy;
   private long runningSince;
 
@@ -69,10 +66,6 @@ final class SimAttempt implements HostedJobs.Host {
   private String trace = "";
 
   private JobView view;
-
-  /** A snapshot that is on the agent's disk and not on its way to the store. */
-  @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Local(int task, long checkpoint, byte[] bytes) {}
 
   SimAttempt(Deploy deploy, int region, SimAgent agent) {
     this.deploy = deploy;
@@ -249,7 +242,6 @@ final class SimAttempt implements HostedJobs.Host {
   @Override
   public void view(JobView now) {
     view = now;
-    beginUploads();
     if (state == State.RUNNING) {
       tell(now);
     }
@@ -425,36 +417,18 @@ final class SimAttempt implements HostedJobs.Host {
         () ->
             cluster
                 .ailments()
-                .sync(agent.id, life, synced -> keep(new Local(task, checkpoint, bytes), synced)));
+                .sync(
+                    agent.id,
+                    life,
+                    synced -> keep(new SimDisk.Kept(deploy, task, checkpoint, bytes), synced)));
   }
 
-  private void keep(Local local, boolean synced) {
+  private void keep(SimDisk.Kept local, boolean synced) {
     if (synced) {
-      agent.disk().put(new SimDisk.Kept(deploy, local.task(), local.checkpoint(), local.bytes()));
       report(local.task(), TaskPhase.TASK_PHASE_LOCAL, local.checkpoint());
-      locals.add(local);
-      beginUploads();
+      agent.uploads().taken(this, local);
     } else {
       report(local.task(), TaskPhase.TASK_PHASE_DECLINED, local.checkpoint());
-    }
-  }
-
-  /** The barrier can be faster than the view of its checkpoint; what is over is not uploaded. */
-  private void beginUploads() {
-    Map<Long, RunningCheckpoint> running = new TreeMap<>();
-    if (view != null) {
-      spokenOf = Math.max(spokenOf, view.getSettledCheckpoint());
-      view.getRunningList().forEach(each -> running.put(each.getCheckpointId(), each));
-      running.keySet().forEach(id -> spokenOf = Math.max(spokenOf, id));
-    }
-    for (Local local : List.copyOf(locals)) {
-      RunningCheckpoint open = running.get(local.checkpoint());
-      if (open != null) {
-        agent.uploads().begin(this, local.task(), open, local.bytes());
-      }
-      if (open != null || local.checkpoint() <= spokenOf) {
-        locals.remove(local);
-      }
     }
   }
 

@@ -2,13 +2,18 @@ package io.cairn.simulation;
 
 import io.cairn.agent.session.Report;
 import io.cairn.agent.snapshot.JobPaths;
+import io.cairn.agent.uploads.JobUploads;
+import io.cairn.agent.uploads.SnapshotId;
 import io.cairn.protocol.v1.CheckpointComplete;
+import io.cairn.protocol.v1.Deploy;
+import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.RunningCheckpoint;
 import io.cairn.protocol.v1.SnapshotHandle;
 import io.cairn.protocol.v1.TaskPhase;
 import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.OpenFile;
+import io.cairn.storage.snapshot.AppendRule;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -18,12 +23,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32C;
 
-/** An agent's uploads: a file per snapshot, which refers to files of its base. */
-final class Uploads {
+/**
+ * Carries out the actions of the shipped {@link JobUploads}. It writes a file per snapshot, which
+ * refers to files of its base.
+ */
+final class Uploads implements JobUploads.Actions<SnapshotHandle> {
   private final SimAgent agent;
   private final World world;
   private final SimStore store;
-  private final Map<String, SnapshotHandle> known = new HashMap<>();
+  private final Map<Long, JobUploads<SnapshotHandle>> jobs = new HashMap<>();
+  private final Map<SnapshotId, SimAttempt> takers = new HashMap<>();
   private final Map<String, OpenSegment> open = new HashMap<>();
   private int files;
 
@@ -32,6 +41,7 @@ final class Uploads {
     final String path;
     final OpenFile file;
     int length;
+    long checkpoint;
 
     OpenSegment(String path, OpenFile file) {
       this.path = path;
@@ -46,13 +56,55 @@ final class Uploads {
     this.agent = agent;
     this.world = agent.cluster().world();
     this.store = store;
+    agent.disk().ids().forEach(id -> job(id.jobId()).inherited(id, agent.disk().handle(id)));
+  }
+
+  private JobUploads<SnapshotHandle> job(long id) {
+    return jobs.computeIfAbsent(id, absent -> new JobUploads<>());
+  }
+
+  void view(JobView view) {
+    job(view.getJobId()).view(view, this);
+    prune(view.getJobId());
+  }
+
+  void taken(SimAttempt attempt, SimDisk.Kept snapshot) {
+    agent.disk().put(snapshot);
+    takers.put(snapshot.id(), attempt);
+    job(attempt.jobId()).taken(snapshot.id(), this);
+    prune(attempt.jobId());
+  }
+
+  private void prune(long job) {
+    agent.disk().deleteIf(id -> id.jobId() == job && !job(job).keeps(id));
+  }
+
+  /** Returns the tasks that have taken a snapshot, even if they were an earlier process's. */
+  private SimAttempt taker(SnapshotId id) {
+    return takers.computeIfAbsent(
+        id,
+        inherited -> {
+          world.count("upload resumed");
+          world.trace(agent.id, "resumes task %d of checkpoint %d", id.task(), id.checkpointId());
+          Deploy deploy = agent.disk().get(id).deploy();
+          return new SimAttempt(deploy, deploy.getPlaces(id.task()).getPart(), agent);
+        });
+  }
+
+  /** As in the product, a write that is under way may still reach the store. */
+  @Override
+  public void cancel(SnapshotId id) {
+    takers.remove(id);
   }
 
   void restored(long job, int task, long checkpoint, SnapshotHandle handle) {
-    known.put(job + "/" + task + "/" + checkpoint, handle);
+    job(job).restored(checkpoint, task, handle);
   }
 
-  void begin(SimAttempt attempt, int task, RunningCheckpoint running, byte[] state) {
+  @Override
+  public void upload(SnapshotId id, RunningCheckpoint running, SnapshotHandle base) {
+    SimAttempt attempt = taker(id);
+    byte[] state = agent.disk().get(id).state();
     files++;
     long checkpoint = running.getCheckpointId();
     String root = JobPaths.root(attempt.jobId(), running);
@@ -78,19 +130,19 @@ final class Uploads {
                 .without(
                     agent.id,
                     agent.life(),
-                    () ->
-                        upload(attempt, task, checkpoint, new Content(root, path, state, running)),
+                    () -> write(attempt, id, new Content(root, path, state, running, base)),
                     Ailments.Ailment.CUT_FROM_STORE,
                     Ailments.Ailment.HANGING_UPLOADS,
                     Ailments.Ailment.STUCK_THREAD));
   }
 
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Content(String root, String path, byte[] state, RunningCheckpoint running) {}
+  private record Content(
+      String root, String path, byte[] state, RunningCheckpoint running, SnapshotHandle base) {}
 
-  private void upload(SimAttempt attempt, int task, long checkpoint, Content content) {
+  private void write(SimAttempt attempt, SnapshotId id, Content content) {
     if (content.running().getAppends() && store.mayAppend()) {
-      append(attempt, task, checkpoint, content);
+      append(attempt, id, content);
       return;
     }
     String full = content.root() + "/" + content.path();
@@ -100,7 +152,7 @@ final class Uploads {
       out = store.create(full);
       out.write(file, 0, file.length);
     } catch (IOException e) {
-      declined(attempt, task, checkpoint);
+      declined(attempt, id);
       return;
     }
     world.after(
@@ -110,25 +162,20 @@ final class Uploads {
           try {
             out.close();
           } catch (IOException e) {
-            declined(attempt, task, checkpoint);
+            declined(attempt, id);
             return;
           }
-          acknowledge(attempt, task, checkpoint, content, content.path().length());
+          written(attempt, id, content, content.path().length());
         });
   }
 
-  /**
-   * Follows the rule of {@code AppendedSegments}: a segment goes on only while the base names it.
-   */
-  private void append(SimAttempt attempt, int task, long checkpoint, Content content) {
-    String key = attempt.jobId() + "/" + attempt.attempt() + "/" + task;
-    SnapshotHandle base =
-        known.get(attempt.jobId() + "/" + task + "/" + content.running().getBaseCheckpoint());
+  private void append(SimAttempt attempt, SnapshotId id, Content content) {
+    String key = id.jobId() + "/" + id.attempt() + "/" + id.task();
+    List<String> ofBase = content.base() == null ? List.of() : content.base().getSegmentsList();
     OpenSegment segment = open.remove(key);
     try {
       if (segment != null
-          && base != null
-          && base.getSegmentsList().contains(segment.path)
+          && AppendRule.allows(segment.path, segment.checkpoint, id.checkpointId(), ofBase)
           && world.chance(0.8)) {
         world.count("snapshot appended");
       } else {
@@ -142,37 +189,42 @@ final class Uploads {
       segment.file.write(Arrays.copyOf(bytes, bytes.length + OpenFile.paddingAfter(bytes.length)));
       segment.length += bytes.length + OpenFile.paddingAfter(bytes.length);
       segment.file.sync();
+      segment.checkpoint = id.checkpointId();
       open.put(key, segment);
       Content appended =
-          new Content(content.root(), segment.path, content.state(), content.running());
+          new Content(
+              content.root(), segment.path, content.state(), content.running(), content.base());
       world.after(
           attempt.faults().uploadDelay(),
           agent.life(),
-          () -> acknowledge(attempt, task, checkpoint, appended, offset));
+          () -> written(attempt, id, appended, offset));
     } catch (IOException e) {
-      declined(attempt, task, checkpoint);
+      declined(attempt, id);
     }
   }
 
-  private void declined(SimAttempt attempt, int task, long checkpoint) {
-    if (!agent.life().isOver()) {
-      attempt.report(task, TaskPhase.TASK_PHASE_DECLINED, checkpoint);
+  private void declined(SimAttempt attempt, SnapshotId id) {
+    takers.remove(id);
+    if (!agent.life().isOver() && job(id.jobId()).failed(id)) {
+      attempt.report(id.task(), TaskPhase.TASK_PHASE_DECLINED, id.checkpointId());
     }
   }
 
-  private void acknowledge(
-      SimAttempt attempt, int task, long checkpoint, Content content, int offset) {
+  private void written(SimAttempt attempt, SnapshotId id, Content content, int offset) {
     List<String> segments = new ArrayList<>();
-    long base = content.running().getBaseCheckpoint();
-    SnapshotHandle before = known.get(attempt.jobId() + "/" + task + "/" + base);
-    if (base > 0 && before != null) {
-      before.getSegmentsList().stream().filter(path -> world.chance(0.6)).forEach(segments::add);
+    if (content.base() != null) {
+      content.base().getSegmentsList().stream()
+          .filter(path -> world.chance(0.6))
+          .forEach(segments::add);
       world.count("incremental snapshot");
     }
     segments.remove(content.path());
     segments.add(content.path());
-    agent.cluster().indexes().put(content.path() + "@" + offset, new Index(checkpoint, segments));
-    boolean large = attempt.graph().operator(task).equals(Standbys.LARGE_OPERATOR);
+    agent
+        .cluster()
+        .indexes()
+        .put(content.path() + "@" + offset, new Index(id.checkpointId(), segments));
+    boolean large = attempt.graph().operator(id.task()).equals(Standbys.LARGE_OPERATOR);
     long claimedBytes = large ? agent.cluster().setup().stateBytes() : 0;
     SnapshotHandle handle =
         SnapshotHandle.newBuilder()
@@ -183,23 +235,21 @@ final class Uploads {
             .addAllSegments(segments)
             .setStateBytes(Math.max(claimedBytes, content.state().length))
             .build();
-    agent.disk().uploaded(attempt, checkpoint, task, handle);
-    acknowledge(attempt, task, content.running(), handle);
+    agent.disk().uploaded(id, handle);
+    job(id.jobId()).uploaded(id, handle, this);
   }
 
-  /** Says that it is durable; the journal knows it. */
-  void acknowledge(SimAttempt attempt, int task, RunningCheckpoint running, SnapshotHandle handle) {
-    long checkpoint = running.getCheckpointId();
-    if (running.getSavepoint().isEmpty()) {
-      known.put(attempt.jobId() + "/" + task + "/" + checkpoint, handle);
-    }
+  @Override
+  public void acknowledge(SnapshotId id, SnapshotHandle handle) {
+    var unused = taker(id); // This counts the ack of an inherited snapshot.
+    takers.remove(id);
     agent.report(
         new Report.Ack(
             CheckpointComplete.newBuilder()
-                .setJobId(attempt.jobId())
-                .setAttempt(attempt.attempt())
-                .setTask(task)
-                .setCheckpointId(checkpoint)
+                .setJobId(id.jobId())
+                .setAttempt(id.attempt())
+                .setTask(id.task())
+                .setCheckpointId(id.checkpointId())
                 .setHandle(handle)
                 .build()));
   }

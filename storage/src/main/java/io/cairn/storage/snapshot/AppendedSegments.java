@@ -30,11 +30,8 @@ import org.slf4j.LoggerFactory;
  * frequent checkpoints append to it and sync it, instead of creating and closing a file. This class
  * is thread-safe.
  *
- * <p>A segment is named after its first checkpoint. A later checkpoint may append to it only if its
- * base names the segment. The coordinators keep the files of a base, so they cannot have condemned
- * it, and they accept the ack as that of any incremental snapshot. An abort of the first
- * checkpoint, a full checkpoint and a lost file all lead to a base without the segment, and thus to
- * a new one. What a replaced attempt appends is never acknowledged, and changes no earlier byte.
+ * <p>The {@link AppendRule} says which uploads may share a segment. What a replaced attempt appends
+ * is never acknowledged, and changes no earlier byte.
  *
  * <p>HDFS lets a writer go on after its file has been deleted. The files are therefore looked for
  * every few seconds and after closing. No upload builds on a snapshot with a segment that was not
@@ -245,17 +242,15 @@ final class AppendedSegments {
      * successor.
      */
     boolean takes(UploadRequest request) {
-      if (lost.contains(blobPath)) {
+      StoredSnapshot base = request.base();
+      List<String> ofBase = base == null ? List.of() : base.segments();
+      if (lost.contains(blobPath)
+          || !AppendRule.allows(out.path(), checkpointId, request.checkpointId(), ofBase)) {
         return false;
       }
-      if (request.checkpointId() == checkpointId) {
-        return out.position() < 2 * MAX_BYTES;
-      }
-      StoredSnapshot base = request.base();
-      return base != null
-          && base.segments().contains(out.path())
-          && out.position() < MAX_BYTES
-          && nanoClock.getAsLong() - begunNanos < MAX_NANOS;
+      return request.checkpointId() == checkpointId
+          ? out.position() < 2 * MAX_BYTES
+          : out.position() < MAX_BYTES && nanoClock.getAsLong() - begunNanos < MAX_NANOS;
     }
 
     void end(boolean whole) {

@@ -1,6 +1,6 @@
 package io.cairn.agent.app;
 
-import io.cairn.agent.snapshot.SnapshotId;
+import io.cairn.agent.uploads.SnapshotId;
 import io.cairn.process.history.HistoryWriter;
 import io.cairn.protocol.v1.CheckpointComplete;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.cairn.agent.app;
 
-import io.cairn.agent.JobAttempts;
 import io.cairn.agent.OneLine;
 import io.cairn.agent.Thrown;
 import io.cairn.agent.code.DeploymentException;
@@ -13,6 +12,7 @@ import io.cairn.agent.snapshot.AttemptDirectories;
 import io.cairn.agent.snapshot.CopyId;
 import io.cairn.agent.task.TapPoint;
 import io.cairn.agent.task.exchange.AligningTask;
+import io.cairn.agent.uploads.JobAttempts;
 import io.cairn.process.PrivateText;
 import io.cairn.process.logging.LogFields;
 import io.cairn.protocol.v1.AlignmentProgress;

@@ -1,8 +1,8 @@
 package io.cairn.agent.app;
 
-import io.cairn.agent.JobAttempts;
 import io.cairn.agent.runtime.SampledChain;
 import io.cairn.agent.task.TapPoint;
+import io.cairn.agent.uploads.JobAttempts;
 import io.cairn.process.logging.LogFields;
 import io.cairn.protocol.v1.AlignmentProgress;
 import io.cairn.protocol.v1.Deploy;

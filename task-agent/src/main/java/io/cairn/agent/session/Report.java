@@ -1,6 +1,6 @@
 package io.cairn.agent.session;
 
-import io.cairn.agent.JobAttempts;
+import io.cairn.agent.uploads.JobAttempts;
 import io.cairn.protocol.v1.AgentReport;
 import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.protocol.v1.JobView;

@@ -1,6 +1,7 @@
 package io.cairn.agent.snapshot;
 
 import io.cairn.agent.runtime.TaskDirectories;
+import io.cairn.agent.uploads.SnapshotId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

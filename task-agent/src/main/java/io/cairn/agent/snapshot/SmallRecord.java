@@ -1,5 +1,6 @@
 package io.cairn.agent.snapshot;
 
+import io.cairn.agent.uploads.SnapshotId;
 import io.cairn.storage.snapshot.Bytes;
 import io.cairn.storage.snapshot.SealedBytes;
 import java.io.IOException;

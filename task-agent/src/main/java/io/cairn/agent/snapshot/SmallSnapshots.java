@@ -1,6 +1,7 @@
 package io.cairn.agent.snapshot;
 
 import io.cairn.agent.OneLine;
+import io.cairn.agent.uploads.SnapshotId;
 import io.cairn.protocol.v1.SnapshotHandle;
 import io.cairn.storage.snapshot.Bytes;
 import java.io.IOException;

@@ -1,8 +1,10 @@
 package io.cairn.agent.snapshot;
 
-import io.cairn.agent.JobAttempts;
 import io.cairn.agent.OneLine;
 import io.cairn.agent.runtime.TaskSnapshot;
+import io.cairn.agent.uploads.JobAttempts;
+import io.cairn.agent.uploads.JobUploads;
+import io.cairn.agent.uploads.SnapshotId;
 import io.cairn.api.SinceLevel;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.protocol.v1.CheckpointComplete;
@@ -26,6 +28,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
@@ -48,17 +52,16 @@ import org.jspecify.annotations.Nullable;
  *       checkpoint's metadata hold that location.
  * </ol>
  *
- * <p>An incremental snapshot builds on an earlier checkpoint, called its base. The ack may refer
- * only to newly uploaded files and to the files of that base. An upload therefore waits until a job
- * view has named the base. A job view is the message in which the leading coordinator tells the
- * agents the current state of a job. It may arrive later than the barrier. When a view shows that a
- * checkpoint has ended, its uploads are cancelled and its snapshots are deleted.
+ * <p>This class decides nothing. It feeds each job's {@link JobUploads}, and carries out the
+ * actions of that state machine.
  *
  * <p>The threads that finish local snapshots call {@link #taken}. Unless noted otherwise, the other
  * methods must be called by the agent's decision thread, which owns this object's state. The worker
  * pool runs the deletions, and the journal writes that follow an upload.
  */
 public final class SnapshotPipeline {
+
+  private static final String NOT_UPLOADED = "its snapshot cannot be uploaded";
 
   private final String agentId;
   private final LocalSnapshots local;
@@ -67,14 +70,10 @@ public final class SnapshotPipeline {
   private final Executor agentThread;
   private final Executor workers;
 
-  private final KnownBases bases = new KnownBases();
   private final Announcements announcements = new Announcements();
-  private final InheritedSnapshots inherited;
   private final CompletedSnapshots completedSnapshots;
-  private final Map<Long, JobView> views = new HashMap<>();
-
-  /** The highest checkpoint that a view has mentioned, by job. */
-  private final Map<Long, Long> highestAnnounced = new HashMap<>();
+  private final Map<Long, JobUploads<Reusable>> jobs = new HashMap<>();
+  private final JobUploads.Actions<Reusable> actions = new Carrier();
 
   private final Map<SnapshotId, Upload> uploads = new LinkedHashMap<>();
 
@@ -82,7 +81,7 @@ public final class SnapshotPipeline {
   private final AtomicInteger beingTaken = new AtomicInteger();
 
   /**
-   * Creates an idle pipeline.
+   * Creates an idle pipeline, which inherits the snapshots on the disk. No task may have run yet.
    *
    * @param agentThread the single thread that owns this pipeline's state
    * @param workers the threads for short blocking work
@@ -100,8 +99,23 @@ public final class SnapshotPipeline {
     this.reports = reports;
     this.agentThread = agentThread;
     this.workers = workers;
-    this.inherited = new InheritedSnapshots(local);
     this.completedSnapshots = new CompletedSnapshots(local, workers);
+    for (SnapshotId any : local.oneOfEachJob()) {
+      for (SnapshotId id : local.ofJob(any.jobId())) {
+        Optional<SnapshotHandle> handle = local.entry(id).flatMap(JournalEntry::handle);
+        job(id.jobId())
+            .inherited(id, handle.map(SnapshotHandles::fromWire).map(Reusable::of).orElse(null));
+      }
+    }
+  }
+
+  private JobUploads<Reusable> job(long jobId) {
+    return jobs.computeIfAbsent(jobId, absent -> new JobUploads<>());
+  }
+
+  private @Nullable JobView viewOf(long jobId) {
+    JobUploads<Reusable> job = jobs.get(jobId);
+    return job == null ? null : job.view();
   }
 
   /**
@@ -128,7 +142,8 @@ public final class SnapshotPipeline {
         () -> {
           uploads.put(id, upload);
           beingTaken.decrementAndGet();
-          beginUpload(id);
+          job(id.jobId()).taken(id, actions);
+          delete(job(id.jobId()), List.of(id));
         });
   }
 
@@ -154,9 +169,10 @@ public final class SnapshotPipeline {
    */
   public List<KeptSnapshots> keptOfHeldJobs() {
     List<KeptSnapshots> kept = new ArrayList<>();
-    for (JobView view : views.values()) {
-      long completed = view.getCompletedCheckpoint();
-      if (view.getHalted() && completed > 0) {
+    for (JobUploads<Reusable> job : jobs.values()) {
+      JobView view = job.view();
+      long completed = view == null ? 0 : view.getCompletedCheckpoint();
+      if (view != null && view.getHalted() && completed > 0) {
         List<Integer> tasks =
             local.ofJob(view.getJobId()).stream()
                 .filter(id -> id.checkpointId() == completed)
@@ -177,12 +193,12 @@ public final class SnapshotPipeline {
 
   /** Notes that a task has restored this snapshot, so that later snapshots may build on it. */
   public void restored(long jobId, int task, long checkpointId, StoredSnapshot snapshot) {
-    bases.put(jobId, task, checkpointId, snapshot);
+    job(jobId).restored(checkpointId, task, Reusable.of(snapshot));
   }
 
   /** Works like {@link #restored} for a task that a rescale has built from these snapshots. */
   public void rescaled(long jobId, int task, long checkpointId, List<StoredSnapshot> old) {
-    bases.put(jobId, task, checkpointId, new KnownBases.Reusable(null, List.copyOf(old)));
+    job(jobId).restored(checkpointId, task, new Reusable(null, List.copyOf(old)));
   }
 
   /**
@@ -195,70 +211,20 @@ public final class SnapshotPipeline {
       dropJob(jobId);
       return;
     }
-    JobView before = views.put(jobId, view);
+    JobView before = viewOf(jobId);
     if (before == null || before.getCompletedCheckpoint() != view.getCompletedCheckpoint()) {
       completedSnapshots.completed(jobId, view.getCompletedCheckpoint());
     }
     announcements.view(view, System.nanoTime());
-    long highest = view.getSettledCheckpoint();
-    for (RunningCheckpoint running : view.getRunningList()) {
-      highest = Math.max(highest, running.getCheckpointId());
-    }
-    highestAnnounced.merge(jobId, highest, Math::max);
     uploader.cancelAttempts(JobPaths.root(jobId), JobAttempts.oldest(view) - 1);
-    for (SnapshotId id : List.copyOf(uploads.keySet())) {
-      if (id.jobId() == jobId && isOver(id, view)) {
-        drop(id);
-      }
-    }
-    long oldestNeeded = view.getCompletedCheckpoint();
-    for (RunningCheckpoint running : view.getRunningList()) {
-      if (running.getBaseCheckpoint() > 0) {
-        oldestNeeded = Math.min(oldestNeeded, running.getBaseCheckpoint());
-      }
-    }
-    bases.forgetBelow(jobId, oldestNeeded);
-    prune(view);
-    inherited.takeWanted(view).forEach(entry -> resume(entry, view));
-    for (SnapshotId id : List.copyOf(uploads.keySet())) {
-      beginUpload(id);
-    }
+    job(jobId).view(view, actions);
+    delete(job(jobId), local.ofJob(jobId));
   }
 
-  /**
-   * Takes over a snapshot that an earlier process of this agent has taken. The snapshot's ack has
-   * not reached the coordinators' log.
-   */
-  private void resume(JournalEntry entry, JobView view) {
-    SnapshotId id = entry.id();
-    reports.resumed(id);
-    if (entry.handle().isPresent()) {
-      reports.complete(ack(id, entry.handle().get(), SnapshotStats.getDefaultInstance()));
-      return;
-    }
-    for (RunningCheckpoint running : view.getRunningList()) {
-      if (running.getCheckpointId() == id.checkpointId()) {
-        long base = running.getBaseCheckpoint();
-        inherited
-            .stored(id.jobId(), id.task(), base)
-            .ifPresent(stored -> bases.put(id.jobId(), id.task(), base, stored));
-      }
-    }
-    workers.execute(() -> readInherited(entry));
-  }
-
-  /** Reads a snapshot of an earlier process, and queues its upload. This runs on a worker. */
-  private void readInherited(JournalEntry entry) {
-    SnapshotId id = entry.id();
-    try {
-      TaskSnapshot snapshot = new TaskSnapshot(id.checkpointId(), entry.snapshot(), 0, 0, 0);
-      agentThread.execute(
-          () -> {
-            uploads.put(id, new Upload(snapshot, "task " + id.task()));
-            beginUpload(id);
-          });
-    } catch (IOException e) {
-      reports.declined(id, "its local snapshot cannot be read again: " + OneLine.of(e));
+  private void delete(JobUploads<Reusable> job, List<SnapshotId> unlessKept) {
+    List<SnapshotId> over = unlessKept.stream().filter(id -> !job.keeps(id)).toList();
+    if (!over.isEmpty()) {
+      workers.execute(() -> over.forEach(local::delete));
     }
   }
 
@@ -267,7 +233,7 @@ public final class SnapshotPipeline {
    * snapshots that they have taken since.
    */
   public void stopped(long jobId) {
-    if (!views.containsKey(jobId)) {
+    if (viewOf(jobId) == null) {
       dropJob(jobId);
     }
   }
@@ -299,14 +265,11 @@ public final class SnapshotPipeline {
   }
 
   private void dropJob(long jobId) {
-    views.remove(jobId);
-    highestAnnounced.remove(jobId);
+    jobs.remove(jobId);
     announcements.forget(jobId);
-    bases.forgetJob(jobId);
-    inherited.forgetJob(jobId);
-    uploads.keySet().stream().filter(id -> id.jobId() == jobId).toList().forEach(this::drop);
+    uploads.keySet().stream().filter(id -> id.jobId() == jobId).toList().forEach(actions::cancel);
     uploader.cancelAttempts(JobPaths.root(jobId), Long.MAX_VALUE);
-    Set<Long> running = Set.copyOf(views.keySet());
+    Set<Long> running = Set.copyOf(jobs.keySet());
     workers.execute(
         () -> {
           local.ofJob(jobId).forEach(local::delete);
@@ -314,90 +277,111 @@ public final class SnapshotPipeline {
         });
   }
 
-  /**
-   * Returns whether the snapshot's checkpoint has ended, or the run of the job (attempt) that took
-   * it. Checkpoints may end in any order. A checkpoint up to the highest announced id has ended
-   * unless the view lists it as running. A checkpoint with a higher id has not ended; its barrier
-   * has merely arrived before the view that announces it.
-   */
-  private boolean isOver(SnapshotId id, JobView view) {
-    long checkpoint = id.checkpointId();
-    if (JobAttempts.isOver(view, id.attempt()) || checkpoint <= view.getSettledCheckpoint()) {
-      return true;
+  /** Carries out the actions of all jobs. An inherited snapshot is not yet in {@link #uploads}. */
+  private final class Carrier implements JobUploads.Actions<Reusable> {
+    @Override
+    public void upload(SnapshotId id, RunningCheckpoint checkpoint, @Nullable Reusable base) {
+      Upload upload = uploads.get(id);
+      Reusable reusable = base == null ? Reusable.NONE : base;
+      if (upload == null) {
+        resume(id, checkpoint, reusable);
+      } else {
+        begin(id, upload, checkpoint, reusable);
+      }
     }
-    return checkpoint <= highestAnnounced.getOrDefault(id.jobId(), 0L)
-        && view.getRunningList().stream().noneMatch(r -> r.getCheckpointId() == checkpoint);
-  }
 
-  private void drop(SnapshotId id) {
-    Upload upload = uploads.remove(id);
-    if (upload != null && upload.begun) {
-      uploader.cancel(upload.root, id.checkpointId());
+    @Override
+    public void acknowledge(SnapshotId id, Reusable snapshot) {
+      StoredSnapshot stored = Objects.requireNonNull(snapshot.own());
+      Upload upload = uploads.remove(id);
+      if (upload == null) {
+        reports.resumed(id);
+      } else {
+        reports.uploaded(id, stored.uploadedBytes(), upload.took);
+      }
+      reports.complete(
+          CheckpointComplete.newBuilder()
+              .setJobId(id.jobId())
+              .setAttempt(id.attempt())
+              .setTask(id.task())
+              .setCheckpointId(id.checkpointId())
+              .setHandle(SnapshotHandles.toWire(stored))
+              .setStats(
+                  upload == null ? SnapshotStats.getDefaultInstance() : stats(id, upload, stored))
+              .build());
     }
-  }
 
-  /**
-   * Deletes the local snapshots of ended checkpoints. Those of the newest completed checkpoint are
-   * kept for restarts.
-   */
-  private void prune(JobView view) {
-    List<SnapshotId> over =
-        local.ofJob(view.getJobId()).stream()
-            .filter(id -> isOver(id, view) && id.checkpointId() != view.getCompletedCheckpoint())
-            .toList();
-    if (!over.isEmpty()) {
-      workers.execute(() -> over.forEach(local::delete));
-    }
-  }
-
-  private void beginUpload(SnapshotId id) {
-    Upload upload = uploads.get(id);
-    JobView view = views.get(id.jobId());
-    if (upload == null || upload.begun || view == null || view.getAttempt() < id.attempt()) {
-      return;
-    }
-    if (isOver(id, view)) {
-      drop(id);
-      workers.execute(() -> local.delete(id));
-      return;
-    }
-    for (RunningCheckpoint running : view.getRunningList()) {
-      if (running.getCheckpointId() == id.checkpointId()) {
-        upload.begun = true;
-        upload.endsAttempt =
-            running.getKind() == CheckpointKind.CHECKPOINT_KIND_RELOCATION
-                || running.getKind() == CheckpointKind.CHECKPOINT_KIND_RESCALE
-                || running.getKind() == CheckpointKind.CHECKPOINT_KIND_UPGRADE;
-        upload.root = JobPaths.root(id.jobId(), running);
-        upload.appends = running.getAppends();
-        if (Failpoint.isAnyArmed()) {
-          workers.execute(() -> uploadSoon(id, upload, running.getBaseCheckpoint()));
-        } else {
-          upload(id, upload, running.getBaseCheckpoint());
-        }
-        return;
+    @Override
+    public void cancel(SnapshotId id) {
+      Upload upload = uploads.remove(id);
+      if (upload != null && upload.begun) {
+        uploader.cancel(upload.root, id.checkpointId());
       }
     }
   }
 
-  /**
-   * Starts an upload. This runs on a worker, because the failpoint, a hook for fault injection in
-   * tests, may block.
-   */
-  private void uploadSoon(SnapshotId id, Upload upload, long baseCheckpoint) {
-    Failpoint.BEFORE_UPLOAD.reached();
-    agentThread.execute(
+  /** Reads a snapshot of an earlier process on a worker, and then begins its upload. */
+  private void resume(SnapshotId id, RunningCheckpoint checkpoint, Reusable base) {
+    reports.resumed(id);
+    workers.execute(
         () -> {
-          if (uploads.get(id) == upload) {
-            upload(id, upload, baseCheckpoint);
+          try {
+            JournalEntry entry =
+                local.entry(id).orElseThrow(() -> new IOException("it has been deleted"));
+            TaskSnapshot snapshot = new TaskSnapshot(id.checkpointId(), entry.snapshot(), 0, 0, 0);
+            agentThread.execute(
+                () -> {
+                  if (isUploading(id)) {
+                    Upload upload = new Upload(snapshot, "task " + id.task());
+                    uploads.put(id, upload);
+                    begin(id, upload, checkpoint, base);
+                  }
+                });
+          } catch (IOException e) {
+            agentThread.execute(() -> failed(id, "its local snapshot cannot be read again", e));
           }
         });
   }
 
-  private void upload(SnapshotId id, Upload upload, long baseCheckpoint) {
+  private boolean isUploading(SnapshotId id) {
+    JobUploads<Reusable> job = jobs.get(id.jobId());
+    return job != null && job.isUploading(id);
+  }
+
+  private void begin(SnapshotId id, Upload upload, RunningCheckpoint running, Reusable base) {
+    upload.begun = true;
+    upload.root = JobPaths.root(id.jobId(), running);
+    if (!Failpoint.isAnyArmed()) {
+      upload(id, upload, running, base);
+      return;
+    }
+    // The failpoint, a hook for fault injection in tests, may block.
+    workers.execute(
+        () -> {
+          Failpoint.BEFORE_UPLOAD.reached();
+          agentThread.execute(
+              () -> {
+                if (isUploading(id)) {
+                  upload(id, upload, running, base);
+                }
+              });
+        });
+  }
+
+  /**
+   * Returns false for a savepoint, which is never a base, and for a checkpoint from which the tasks
+   * restart, which discards their running compactions.
+   */
+  private static boolean isContinued(RunningCheckpoint running) {
+    return running.getSavepoint().isEmpty()
+        && running.getKind() != CheckpointKind.CHECKPOINT_KIND_RELOCATION
+        && running.getKind() != CheckpointKind.CHECKPOINT_KIND_RESCALE
+        && running.getKind() != CheckpointKind.CHECKPOINT_KIND_UPGRADE;
+  }
+
+  private void upload(SnapshotId id, Upload upload, RunningCheckpoint running, Reusable base) {
     long begun = System.nanoTime();
     LocalSnapshot files = upload.snapshot.local();
-    KnownBases.Reusable base = bases.find(id.jobId(), id.task(), baseCheckpoint);
     UploadRequest request =
         new UploadRequest(
             upload.root,
@@ -405,16 +389,16 @@ public final class SnapshotPipeline {
             id.attempt(),
             agentId,
             upload.taskName,
-            mayBecomeBase(id, upload) && !upload.endsAttempt ? files : files.withoutFilesAhead(),
+            isContinued(running) ? files : files.withoutFilesAhead(),
             base.own(),
             upload);
     var unused =
         uploader
-            .upload(request, base.rescaledFrom(), upload.appends)
+            .upload(request, base.rescaledFrom(), running.getAppends())
             .whenCompleteAsync(
                 (stored, failure) -> {
                   if (failure != null) {
-                    agentThread.execute(() -> failed(id, failure));
+                    agentThread.execute(() -> failed(id, NOT_UPLOADED, failure));
                   } else {
                     finishOrFail(id, upload, stored, Duration.ofNanos(System.nanoTime() - begun));
                   }
@@ -429,71 +413,48 @@ public final class SnapshotPipeline {
   private void finishOrFail(SnapshotId id, Upload upload, StoredSnapshot stored, Duration took) {
     try {
       finish(id, upload, stored, took);
-    } catch (RuntimeException | Error e) {
-      agentThread.execute(() -> failed(id, e));
+    } catch (IOException | RuntimeException | Error e) {
+      agentThread.execute(() -> failed(id, NOT_UPLOADED, e));
     }
   }
 
   /** Writes the handle to the journal, which must happen before the ack. This runs on a worker. */
-  private void finish(SnapshotId id, Upload upload, StoredSnapshot stored, Duration took) {
-    SnapshotHandle handle = SnapshotHandles.toWire(stored);
+  private void finish(SnapshotId id, Upload upload, StoredSnapshot stored, Duration took)
+      throws IOException {
     Failpoint.AFTER_UPLOAD.reached();
-    try {
-      local.recordHandle(id, handle);
-    } catch (IOException e) {
-      agentThread.execute(() -> failed(id, e));
-      return;
-    }
+    local.recordHandle(id, SnapshotHandles.toWire(stored));
     Failpoint.BEFORE_ACK.reached();
-    agentThread.execute(() -> acknowledge(id, upload, stored, took));
+    agentThread.execute(
+        () -> {
+          upload.took = took;
+          JobUploads<Reusable> job = jobs.get(id.jobId());
+          if (job != null) {
+            job.uploaded(id, Reusable.of(stored), actions);
+          }
+        });
   }
 
-  private void acknowledge(SnapshotId id, Upload upload, StoredSnapshot stored, Duration took) {
-    if (!uploads.remove(id, upload)) {
-      return; // the checkpoint has ended in the meantime
-    }
-    if (mayBecomeBase(id, upload)) {
-      bases.put(id.jobId(), id.task(), id.checkpointId(), stored);
-    }
-    reports.uploaded(id, stored.uploadedBytes(), took);
-    JobView view = views.get(id.jobId());
+  private SnapshotStats stats(SnapshotId id, Upload upload, StoredSnapshot stored) {
+    JobView view = viewOf(id.jobId());
     boolean counts = view != null && view.getFormatLevel() >= SinceLevel.COUNTED_REPLICAS;
-    SnapshotStats stats =
-        SnapshotStats.newBuilder()
-            .setAlignMillis(upload.snapshot.alignMillis())
-            .setBarrierMillis(announcements.millisUntil(id, upload.begunNanos))
-            .setOvertakenBytes(upload.snapshot.inFlightBytes())
-            .setLocalMillis(upload.snapshot.localMillis())
-            .setUploadMillis(took.toMillis())
-            .setUploadedBytes(stored.uploadedBytes())
-            .setCostMicros(upload.snapshot.cost().micros(uploader.nanosFor(stored.uploadedBytes())))
-            .setUnderReplicatedFiles(counts ? uploader.underReplicated(upload.root, stored) : 0)
-            .build();
-    reports.complete(ack(id, SnapshotHandles.toWire(stored), stats));
-  }
-
-  /** Returns false for a savepoint, which has a directory of its own and is never a base. */
-  private static boolean mayBecomeBase(SnapshotId id, Upload upload) {
-    return upload.root.equals(JobPaths.root(id.jobId()));
-  }
-
-  private static CheckpointComplete ack(SnapshotId id, SnapshotHandle handle, SnapshotStats stats) {
-    return CheckpointComplete.newBuilder()
-        .setJobId(id.jobId())
-        .setAttempt(id.attempt())
-        .setTask(id.task())
-        .setCheckpointId(id.checkpointId())
-        .setHandle(handle)
-        .setStats(stats)
+    return SnapshotStats.newBuilder()
+        .setAlignMillis(upload.snapshot.alignMillis())
+        .setBarrierMillis(announcements.millisUntil(id, upload.begunNanos))
+        .setOvertakenBytes(upload.snapshot.inFlightBytes())
+        .setLocalMillis(upload.snapshot.localMillis())
+        .setUploadMillis(upload.took.toMillis())
+        .setUploadedBytes(stored.uploadedBytes())
+        .setCostMicros(upload.snapshot.cost().micros(uploader.nanosFor(stored.uploadedBytes())))
+        .setUnderReplicatedFiles(counts ? uploader.underReplicated(upload.root, stored) : 0)
         .build();
   }
 
-  private void failed(SnapshotId id, @Nullable Throwable failure) {
-    Upload upload = uploads.remove(id);
+  private void failed(SnapshotId id, String what, Throwable failure) {
+    uploads.remove(id);
+    JobUploads<Reusable> job = jobs.get(id.jobId());
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    if (upload != null && !(cause instanceof CancellationException)) {
-      reports.declined(
-          id, "its snapshot cannot be uploaded: " + (cause == null ? "?" : OneLine.of(cause)));
+    if (job != null && job.failed(id) && !(cause instanceof CancellationException)) {
+      reports.declined(id, what + ": " + (cause == null ? "?" : OneLine.of(cause)));
     }
   }
 }

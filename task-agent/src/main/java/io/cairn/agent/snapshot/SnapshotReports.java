@@ -1,5 +1,6 @@
 package io.cairn.agent.snapshot;
 
+import io.cairn.agent.uploads.SnapshotId;
 import io.cairn.protocol.v1.CheckpointComplete;
 import java.time.Duration;
 

@@ -7,6 +7,7 @@ import io.cairn.storage.blob.BlobStores;
 import io.cairn.storage.blob.StoreTrouble;
 import io.cairn.storage.snapshot.UploadListener;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -23,11 +24,8 @@ final class Upload implements UploadListener {
 
   boolean begun;
 
-  /** Whether the tasks restart from this snapshot, which discards their running compactions. */
-  boolean endsAttempt;
-
-  /** Whether the leader lets the snapshot go into an open segment. */
-  boolean appends;
+  /** How long the upload has taken, once it has ended. */
+  Duration took = Duration.ZERO;
 
   String root = "";
   volatile long uploadedBytes;

@@ -3,6 +3,7 @@ package io.cairn.agent.snapshot;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.agent.uploads.SnapshotId;
 import io.cairn.api.Serializers;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.SnapshotHandle;

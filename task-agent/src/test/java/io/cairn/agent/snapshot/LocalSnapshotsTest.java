@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import io.cairn.agent.uploads.SnapshotId;
 import io.cairn.protocol.v1.SnapshotHandle;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import io.cairn.agent.uploads.SnapshotId;
 import io.cairn.protocol.v1.SnapshotHandle;
 import io.cairn.storage.snapshot.Bytes;
 import io.cairn.storage.snapshot.LocalSnapshot;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.agent.runtime.TaskSnapshot;
+import io.cairn.agent.uploads.SnapshotId;
 import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.RunningCheckpoint;

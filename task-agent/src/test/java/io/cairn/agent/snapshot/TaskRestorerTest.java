@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.agent.uploads.SnapshotId;
 import io.cairn.api.KeyGroupRange;
 import io.cairn.api.Serializers;
 import io.cairn.api.ValueState;

@@ -1,4 +1,4 @@
-package io.cairn.agent;
+package io.cairn.agent.uploads;
 
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.RegionAttempt;

@@ -1,4 +1,4 @@
-package io.cairn.agent.snapshot;
+package io.cairn.agent.uploads;
 
 /**
  * Identifies the snapshot that one task has taken for one checkpoint.
