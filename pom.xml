@@ -30,11 +30,12 @@
     <module>libraries/admin-api</module>
     <module>libraries/dashboard</module>
     <module>raft-coordinator/checkpoint-protocol</module>
-    <module>raft-coordinator/protocol-checker</module>
     <module>raft-coordinator/cluster-state</module>
+    <module>raft-coordinator/checkpoint-store</module>
     <module>raft-coordinator/replication</module>
     <module>raft-coordinator</module>
     <module>task-agent</module>
+    <module>raft-coordinator/protocol-checker</module>
     <module>testing</module>
     <module>connectors/kafka</module>
     <module>connectors/jdbc</module>
@@ -215,7 +216,13 @@
       </dependency>
       <dependency>
         <groupId>io.cairn</groupId>
-        <artifactId>cairn-protocol-checker</artifactId>
+        <artifactId>cairn-checkpoint-protocol</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.cairn</groupId>
+        <artifactId>cairn-checkpoint-store</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -25,6 +25,10 @@
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>
+      <artifactId>cairn-checkpoint-store</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.cairn</groupId>
       <artifactId>cairn-replication</artifactId>
     </dependency>
     <dependency>
@@ -106,7 +110,8 @@
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>
-      <artifactId>cairn-protocol-checker</artifactId>
+      <artifactId>cairn-checkpoint-protocol</artifactId>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -14,10 +14,30 @@
   <name>Cairn: checkpoint protocol</name>
   <description>One job's checkpoints, their acks and their files, as a pure state machine.</description>
 
+  <properties>
+    <cairn.test.jar.skip>false</cairn.test.jar.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.pcollections</groupId>
       <artifactId>pcollections</artifactId>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

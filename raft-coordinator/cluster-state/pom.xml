@@ -47,7 +47,8 @@
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>
-      <artifactId>cairn-protocol-checker</artifactId>
+      <artifactId>cairn-checkpoint-protocol</artifactId>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -12,7 +12,7 @@
   </parent>
   <artifactId>cairn-protocol-checker</artifactId>
   <name>Cairn: checker of the checkpoint protocol</name>
-  <description>The invariants of the checkpoint protocol, and a checker that tries every order of its events.</description>
+  <description>Tries every order of events in the coordinator, the agent and the store.</description>
 
   <properties>
     <!-- The checker computes all the time, so it needs the optimising compiler. -->
@@ -24,6 +24,18 @@
     <dependency>
       <groupId>io.cairn</groupId>
       <artifactId>cairn-checkpoint-protocol</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.cairn</groupId>
+      <artifactId>cairn-checkpoint-store</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.cairn</groupId>
+      <artifactId>cairn-agent</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>

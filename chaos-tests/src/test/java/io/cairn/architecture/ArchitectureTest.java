@@ -300,6 +300,8 @@ class ArchitectureTest {
         noClasses()
             .that()
             .resideInAPackage("io.cairn.coordinator..")
+            .and()
+            .doNotHaveSimpleName("SnapshotNeeds") // It asks how long a segment must be.
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.cairn.storage.state..", "io.cairn.storage.snapshot.."),

@@ -1,7 +1,7 @@
 package io.cairn.benchmarks.storage;
 
 import io.cairn.benchmarks.report.Target;
-import io.cairn.coordinator.leader.store.MetadataFiles;
+import io.cairn.coordinator.store.MetadataFiles;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.LocalSnapshot;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Simulates frequent checkpoints on a store that can append, and plants bugs in the journals. */
 @Tag("simulator")
 class AppendsSimulationTest {
-  private static final String STORE = "io.cairn.coordinator.leader.store.";
+  private static final String COORDINATOR = "io.cairn.coordinator.";
 
   @RegisterExtension final PlantedBugs planted = new PlantedBugs();
 
@@ -37,18 +37,19 @@ class AppendsSimulationTest {
 
   @Test
   void aJournalThatIsNotSynced() throws Exception {
-    skipped("JobJournal", "sync", "without its metadata in the store");
+    skipped("store.JobJournal", "sync", "without its metadata in the store");
   }
 
   @Test
   void segmentsThatAreDeletedBeforeTheJournalKnows() throws Exception {
-    skipped("StoreWork", "recordEnded", "a journal still offers");
+    skipped("leader.store.StoreWork", "recordEnded", "a journal still offers");
   }
 
   private void skipped(String type, String call, String check) throws Exception {
     planted.mustBeFound(
         Walk.APPENDS,
         check,
-        Map.of(STORE + type, MemberSubstitution.relaxed().method(named(call)).stub().on(any())));
+        Map.of(
+            COORDINATOR + type, MemberSubstitution.relaxed().method(named(call)).stub().on(any())));
   }
 }

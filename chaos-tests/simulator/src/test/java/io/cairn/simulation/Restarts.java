@@ -78,7 +78,7 @@ final class Restarts {
 
   /**
    * What ends an attempt takes no checkpoint with it whose snapshots are all on disks, unless the
-   * job has standby copies.
+   * job has standby copies, or restarts from a newer savepoint.
    */
   static void givenUp(Event event, JobState job, CheckpointState was, CheckpointState now) {
     boolean ends =
@@ -87,6 +87,7 @@ final class Restarts {
             || (event instanceof JobEvent.TaskStatusUpdate said
                 && said.phase() == TaskPhase.FAILED);
     if (!ends
+        || now.abort() == AbortReason.NEWER_COMPLETION
         || job.policy().hasStandbys()
         || job.versions().of(was.attempt()) != null
         || !was.status().wantsAcks()

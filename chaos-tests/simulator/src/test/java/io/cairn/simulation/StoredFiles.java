@@ -1,8 +1,6 @@
 package io.cairn.simulation;
 
 import io.cairn.coordinator.codec.MetadataCodec;
-import io.cairn.coordinator.leader.store.JournalView;
-import io.cairn.coordinator.leader.store.WholeFiles;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.CheckpointStatus;
 import io.cairn.coordinator.protocol.SavepointInfo;
@@ -12,13 +10,13 @@ import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.storage.blob.BlobInfo;
-import io.cairn.storage.blob.BlobStore;
+import io.cairn.coordinator.store.FoundCheckpoint;
+import io.cairn.coordinator.store.StorePaths;
+import io.cairn.coordinator.store.StoreReader;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -66,11 +64,8 @@ final class StoredFiles {
 
   private static boolean hasMetadata(
       InMemoryBlobStore store, JobState job, CheckpointState checkpoint) {
-    BlobStore view = store.mayAppend() ? JournalView.of(store) : store;
-    String path = "jobs/" + job.id().value() + "/" + metadata(checkpoint);
     try {
-      byte[] pending = WholeFiles.read(view, path + ".pending");
-      byte[] metadata = pending == null ? WholeFiles.read(view, path) : pending;
+      byte[] metadata = new StoreReader(store).bytes(StorePaths.checkpoint(job.id(), checkpoint));
       return metadata != null && MetadataCodec.stampOf(metadata).equals(checkpoint.metadata());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -102,26 +97,21 @@ final class StoredFiles {
    * segment.
    */
   private void checkJournals(JobId id, String segment) {
-    BlobStore view = JournalView.of(files);
     try {
+      StoreReader reader = new StoreReader(files);
       // A former leader may offer an older checkpoint at any time, as it may with a pending file.
-      BlobInfo directory =
-          view.list("jobs/" + id.value() + "/checkpoints").stream()
-              .max(Comparator.comparingLong(one -> Long.parseLong(one.name())))
+      String newest =
+          reader.list(StorePaths.job(id)).stream()
+              .filter(one -> !one.savepoint())
+              .map(StoreReader.Listed::directory)
+              .findFirst()
               .orElse(null);
-      if (directory != null) {
-        byte[] file =
-            files.exists(directory.path())
-                ? null
-                : WholeFiles.read(view, directory.path() + "/_metadata.pending");
-        Violation.unless(
-            file == null
-                || MetadataCodec.decode(file).handles().stream()
-                    .noneMatch(one -> one.segments().contains(new SegmentPath(segment))),
-            "%s is deleted, and a journal still offers %s",
-            segment,
-            directory.path());
-      }
+      FoundCheckpoint found = newest == null || files.exists(newest) ? null : reader.read(newest);
+      Violation.unless(
+          found == null || !found.segments().contains(new SegmentPath(segment)),
+          "%s is deleted, and a journal still offers %s",
+          segment,
+          newest);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,6 +1,6 @@
 package io.cairn.simulation;
 
-import io.cairn.coordinator.checker.ProtocolInvariants;
+import io.cairn.coordinator.invariants.ProtocolInvariants;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.CheckpointStatus;
@@ -114,7 +114,7 @@ final class Transitions {
         ProtocolInvariants.check(old.checkpoints(), job.checkpoints());
       }
       ProtocolInvariants.checkAttempt(job.checkpoints(), job.attemptNumber());
-    } catch (io.cairn.coordinator.checker.Violation broken) {
+    } catch (io.cairn.coordinator.invariants.Violation broken) {
       throw new Violation(job.id() + ": " + broken.getMessage());
     }
   }

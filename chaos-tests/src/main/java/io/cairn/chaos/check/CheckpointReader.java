@@ -3,7 +3,7 @@ package io.cairn.chaos.check;
 import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.agent.snapshot.Directories;
 import io.cairn.cli.offline.StoredCheckpoint;
-import io.cairn.coordinator.leader.store.JournalView;
+import io.cairn.coordinator.store.StoreReader;
 import io.cairn.localcluster.JobHandle;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
@@ -85,7 +85,7 @@ public final class CheckpointReader {
     try (BlobStore store = BlobStores.open(URI.create(root), hadoop)) {
       for (JobHandle job : List.copyOf(jobs.values())) {
         for (long checkpoint : unread(job)) {
-          read(JournalView.ofCompleted(store), job, checkpoint);
+          read(store, job, checkpoint);
         }
       }
     } catch (IOException | RuntimeException | InterruptedException unreachable) {
@@ -119,10 +119,11 @@ public final class CheckpointReader {
     String directory = jobRoot + "/checkpoints/" + checkpoint;
     Optional<String> problem;
     try {
-      if (!store.exists(directory + "/_metadata") && retained(job, checkpoint)) {
+      StoreReader reader = new StoreReader(store);
+      if (reader.status(directory) != StoreReader.Status.COMPLETED && retained(job, checkpoint)) {
         return; // The checkpoint is COMPLETED, but no leader has published its metadata yet.
       }
-      StoredCheckpoint stored = StoredCheckpoint.read(store, jobRoot, directory);
+      StoredCheckpoint stored = StoredCheckpoint.read(reader, jobRoot, directory);
       verify(store, stored);
       problem = audit(store, job, stored);
     } catch (CorruptSnapshotException e) {

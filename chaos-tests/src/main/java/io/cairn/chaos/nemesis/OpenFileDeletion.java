@@ -3,7 +3,6 @@ package io.cairn.chaos.nemesis;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.hdfs.HdfsPair;
 import io.cairn.cli.offline.StoredCheckpoint;
-import io.cairn.coordinator.leader.store.JournalView;
 import io.cairn.localcluster.Await;
 import io.cairn.storage.blob.AppendingStore;
 import io.cairn.storage.blob.BlobInfo;
@@ -88,7 +87,7 @@ public final class OpenFileDeletion implements Nemesis {
     }
     String directory = job.path() + "/checkpoints/" + info.lastCompleted();
     try {
-      return StoredCheckpoint.read(JournalView.of(store), job.path(), directory).tasks().stream()
+      return StoredCheckpoint.read(store, job.path(), directory).tasks().stream()
           .flatMap(task -> task.snapshot().segments().stream())
           .noneMatch(segment -> deleted.contains(job.path() + "/" + segment));
     } catch (IOException notYetOrNoLonger) {

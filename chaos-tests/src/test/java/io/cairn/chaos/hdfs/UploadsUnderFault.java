@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.agent.snapshot.Directories;
 import io.cairn.coordinator.codec.MetadataCodec;
-import io.cairn.coordinator.leader.store.MetadataFiles;
 import io.cairn.coordinator.leader.store.OrphanPlan;
 import io.cairn.coordinator.leader.store.OrphanSweep;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.store.MetadataFiles;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.LocalSnapshot;

@@ -10,6 +10,7 @@ import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.agents.AgentLiveness;
 import io.cairn.coordinator.leader.loop.LeaderLoop;
 import io.cairn.coordinator.leader.loop.LeaderSettings;
+import io.cairn.coordinator.leader.store.OpenFileWatch;
 import io.cairn.coordinator.leader.store.OrphanSweep;
 import io.cairn.coordinator.leader.store.StoreClaim;
 import io.cairn.coordinator.leader.store.StoreThreads;
@@ -250,6 +251,7 @@ final class Coordinator implements AutoCloseable {
   private AdminServer startAdmin(CoordinatorConfig config, Cluster cluster, Leading components) {
     OrphanSweep orphans = opened(new OrphanSweep(cluster.replica(), components.blobs()));
     orphans.startEvery(config.orphanSweep().toMillis());
+    var unused = opened(new OpenFileWatch(cluster.replica(), components.blobs()));
     LogFile audit =
         opened(
             LogFile.open("audit." + config.self().id(), config.dataDir().resolve("audit.jsonl")));

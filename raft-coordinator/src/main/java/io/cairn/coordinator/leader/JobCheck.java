@@ -1,6 +1,5 @@
 package io.cairn.coordinator.leader;
 
-import io.cairn.coordinator.leader.store.StorePaths;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.protocol.snapshot.TaskProgress;
@@ -13,6 +12,7 @@ import io.cairn.coordinator.state.model.RestoreOrigin;
 import io.cairn.coordinator.state.rules.changes.RollbackRules;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.store.StorePaths;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

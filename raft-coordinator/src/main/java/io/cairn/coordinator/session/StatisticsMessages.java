@@ -1,6 +1,5 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.leader.store.StorePaths;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.model.AttemptState;
 import io.cairn.coordinator.state.model.ClusterState;
@@ -8,6 +7,7 @@ import io.cairn.coordinator.state.model.JobCounters;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.store.StorePaths;
 import io.cairn.protocol.v1.JobStatistics;
 import java.util.Optional;
 import java.util.function.BiConsumer;

@@ -2,7 +2,6 @@ package io.cairn.coordinator.session;
 
 import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.leader.CodeChange;
-import io.cairn.coordinator.leader.store.StorePaths;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.SavepointInfo;
 import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
@@ -22,6 +21,7 @@ import io.cairn.coordinator.state.model.RestoreWish;
 import io.cairn.coordinator.state.model.Upgrade;
 import io.cairn.coordinator.state.rules.changes.ChangeRules;
 import io.cairn.coordinator.state.rules.changes.RollbackRules;
+import io.cairn.coordinator.store.StorePaths;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.OperatorRestore;
 import io.cairn.protocol.v1.TaskRestore;

@@ -10,8 +10,10 @@ import io.cairn.coordinator.leader.plan.Action;
 import io.cairn.coordinator.leader.plan.ActionKey;
 import io.cairn.coordinator.leader.plan.ActionKey.Kind;
 import io.cairn.coordinator.leader.plan.LeaderMemory;
+import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.AbortReason;
 import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.GivenUp;
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.AgentEvent;
@@ -218,6 +220,28 @@ final class ReconcilerTest {
     JobEvent.StartAttempt start = (JobEvent.StartAttempt) s.proposals().get(0);
     assertEquals(new Attempt(1), start.expectedAttempt());
     assertEquals(ONE, start.expectedCompleted());
+  }
+
+  @Test
+  void anAttemptWaitsUntilTheStoreShowsWhatItWillRollBack() {
+    Scenario s = Scenario.running();
+    s.request(CheckpointKind.PERIODIC);
+    s.ack(1, 0, 1, 2, 3);
+    s.phase(TaskPhase.FAILED, 3);
+    s.apply(
+        new CheckpointEvent.AbortCheckpoint(
+            Scenario.JOB, ONE, AbortReason.PERSON, "", AbortCause.NO_TASK));
+    s.sinceBatch = 1_000;
+    GivenUp first = new GivenUp(ONE, ONE);
+
+    assertEquals(List.of(), s.proposals());
+    assertTrue(
+        s.plan()
+            .actions()
+            .contains(new Action.Mark(ActionKey.of(Kind.MARK, Scenario.JOB), Scenario.JOB, first)));
+
+    s.memory = s.memory.markedToo(Scenario.JOB, first);
+    assertTrue(s.proposals().get(0) instanceof JobEvent.StartAttempt);
   }
 
   @Test

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.leader.plan.Action;
-import io.cairn.coordinator.leader.store.StorePaths;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.CheckpointEvent;
@@ -12,6 +11,7 @@ import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.model.StopMode;
 import io.cairn.coordinator.state.value.TaskPhase;
+import io.cairn.coordinator.store.StorePaths;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

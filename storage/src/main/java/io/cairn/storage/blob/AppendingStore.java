@@ -22,6 +22,21 @@ public interface AppendingStore extends BlobStore {
    */
   Optional<OpenFile> createOpen(String path) throws IOException;
 
+  /**
+   * Closes a file that may have been left open, and keeps its synced bytes. A writer that is still
+   * alive fails. The store may need seconds for that, and this method does not wait.
+   *
+   * @return whether the file is closed by now, or does not exist
+   */
+  default boolean closeOpen(String path) throws IOException {
+    return true;
+  }
+
+  /** Calls {@link #closeOpen(String)} if the store has that method. */
+  static boolean closeOpen(BlobStore store, String path) throws IOException {
+    return !(store instanceof AppendingStore appending) || appending.closeOpen(path);
+  }
+
   /** Returns whether any store {@link #mayAppend()}. */
   static boolean mayAppend(BlobStore store) {
     return store instanceof AppendingStore appending && appending.mayAppend();

@@ -80,6 +80,11 @@ final class ExplainedBlobStore implements AppendingStore, ReplicatingStore {
   }
 
   @Override
+  public boolean closeOpen(String path) throws IOException {
+    return ask(() -> AppendingStore.closeOpen(store, path));
+  }
+
+  @Override
   public Optional<OpenFile> createOpen(String path) throws IOException {
     return ask(() -> AppendingStore.createOpen(store, path)).map(Appended::new);
   }

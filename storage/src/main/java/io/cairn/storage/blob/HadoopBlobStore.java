@@ -60,6 +60,8 @@ final class HadoopBlobStore implements AppendingStore, ReplicatingStore {
       Map.ofEntries(
           Map.entry("dfs.client.socket-timeout", "4000"),
           Map.entry("dfs.datanode.socket.write.timeout", "60000"),
+          // A write leaves a restarting DataNode behind at once, as it leaves a dead one.
+          Map.entry("dfs.client.datanode-restart.timeout", "0"),
           Map.entry("ipc.client.connect.timeout", "2000"),
           Map.entry("ipc.client.connect.max.retries", "2"),
           Map.entry("ipc.client.connect.max.retries.on.timeouts", "1"),
@@ -205,6 +207,15 @@ final class HadoopBlobStore implements AppendingStore, ReplicatingStore {
   @Override
   public boolean mayAppend() {
     return writing instanceof RenamedFiles;
+  }
+
+  @Override
+  public boolean closeOpen(String path) throws IOException {
+    try {
+      return HdfsOpenFile.closeForWriter(client, resolve(path));
+    } catch (IOException e) {
+      throw HadoopFailures.translated(e, path, path);
+    }
   }
 
   @Override

@@ -51,7 +51,9 @@ final class HadoopSettings {
     fallbacks.putAll(S3CredentialSources.defaults(given, System.getenv()));
     named.forEach(all::set);
     // HDFS requires its block size to be a multiple of the bytes per checksum.
-    if (all.getLongBytes("dfs.blocksize", CHECKSUM_BYTES) % CHECKSUM_BYTES == 0) {
+    // Files for other programs keep the site's size, because a plain distcp refuses any other.
+    if (named.containsKey(BlobStores.PRIVATE)
+        && all.getLongBytes("dfs.blocksize", CHECKSUM_BYTES) % CHECKSUM_BYTES == 0) {
       fallbacks.put("dfs.bytes-per-checksum", Integer.toString(CHECKSUM_BYTES));
     }
     if (scratch != null) {

@@ -1,5 +1,6 @@
 package io.cairn.storage.blob;
 
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.Optional;
 import org.apache.hadoop.fs.FSDataInputStream;
@@ -100,6 +101,18 @@ final class HdfsOpenFile extends OpenFile {
     }
   }
 
+  /** Has the NameNode close any file, and returns whether it is closed by now. */
+  static boolean closeForWriter(HadoopClient client, Path path) throws IOException {
+    HadoopClient.Location at = client.locate(path);
+    try {
+      return !(at.files() instanceof DistributedFileSystem hdfs)
+          || hdfs.isFileClosed(at.path())
+          || hdfs.recoverLease(at.path());
+    } catch (FileNotFoundException e) {
+      return true;
+    }
+  }
+
   @Override
   public void write(byte[] bytes, int offset, int length) throws IOException {
     out.write(bytes, offset, length);
@@ -131,7 +144,7 @@ final class HdfsOpenFile extends OpenFile {
     try {
       boolean unused = files.recoverLease(file);
     } catch (IOException e) {
-      LOG.debug("{} stays open until a reader or the NameNode recovers it: {}", file, e.toString());
+      LOG.debug("{} stays open until the leader has it closed: {}", file, e.toString());
     }
   }
 

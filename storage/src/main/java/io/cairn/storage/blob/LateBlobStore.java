@@ -60,6 +60,11 @@ final class LateBlobStore implements AppendingStore, ReplicatingStore {
   }
 
   @Override
+  public boolean closeOpen(String path) throws IOException {
+    return AppendingStore.closeOpen(opened(), path);
+  }
+
+  @Override
   public Optional<OpenFile> createOpen(String path) throws IOException {
     return AppendingStore.createOpen(opened(), path);
   }

@@ -83,18 +83,7 @@ public final class SnapshotVerifier {
     SnapshotIndex index = StoredIndexes.read(store, jobRoot, snapshot, task);
     Map<String, Long> ends = new HashMap<>();
     Map<String, Long> bytes = new HashMap<>();
-    claim(ends, bytes, snapshot.segment(), snapshot.indexOffset(), snapshot.indexLength());
-    if (index.parent() != null) {
-      SnapshotIndex.Location parent = index.parent().location();
-      claim(ends, bytes, parent.segment(), parent.offset(), parent.length());
-    }
-    int blocks = 0;
-    for (SnapshotIndex.StoredFile file : index.files()) {
-      blocks += file.blocks().size();
-      for (SnapshotIndex.Block block : file.blocks()) {
-        claim(ends, bytes, block.segment(), block.offset(), block.length());
-      }
-    }
+    int blocks = claimAll(ends, bytes, snapshot, index);
     for (Map.Entry<String, Long> end : ends.entrySet()) {
       if (!snapshot.segments().contains(end.getKey())) {
         throw new CorruptSnapshotException(
@@ -147,6 +136,35 @@ public final class SnapshotVerifier {
     if (known != null) {
       known.offsets().add(offset);
     }
+  }
+
+  /** Returns how long one of a snapshot's segments must be at least. This reads the index. */
+  public static long neededLength(
+      BlobStore store, String jobRoot, StoredSnapshot snapshot, String segment) throws IOException {
+    Map<String, Long> ends = new HashMap<>();
+    claimAll(ends, new HashMap<>(), snapshot, StoredIndexes.read(store, jobRoot, snapshot, ""));
+    return ends.getOrDefault(segment, 0L);
+  }
+
+  /** Notes the end and the bytes of all entries that a snapshot needs, and counts its blocks. */
+  private static int claimAll(
+      Map<String, Long> ends,
+      Map<String, Long> bytes,
+      StoredSnapshot snapshot,
+      SnapshotIndex index) {
+    claim(ends, bytes, snapshot.segment(), snapshot.indexOffset(), snapshot.indexLength());
+    if (index.parent() != null) {
+      SnapshotIndex.Location parent = index.parent().location();
+      claim(ends, bytes, parent.segment(), parent.offset(), parent.length());
+    }
+    int blocks = 0;
+    for (SnapshotIndex.StoredFile file : index.files()) {
+      blocks += file.blocks().size();
+      for (SnapshotIndex.Block block : file.blocks()) {
+        claim(ends, bytes, block.segment(), block.offset(), block.length());
+      }
+    }
+    return blocks;
   }
 
   private static void claim(

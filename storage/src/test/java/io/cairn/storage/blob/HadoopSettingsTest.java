@@ -27,6 +27,7 @@ class HadoopSettingsTest {
             + "</name><value>1024</value></property></configuration>");
     Map<String, String> all = new HashMap<>(own);
     all.put(BlobStores.HADOOP_CONF_DIR, directory.toString());
+    all.put(BlobStores.PRIVATE, "true");
     return HadoopSettings.of(all, HadoopBlobStore.DEFAULT_SETTINGS);
   }
 
@@ -45,6 +46,13 @@ class HadoopSettingsTest {
   @Test
   void theFormerNameOfAPropertyCountsToo() throws IOException {
     assertEquals("1024", with("dfs.socket.timeout", Map.of()).get("dfs.client.socket-timeout"));
+  }
+
+  @Test
+  void filesForOtherProgramsHaveTheSitesChecksums() throws IOException {
+    Map<String, String> site = Map.of(BlobStores.HADOOP_CONF_DIR, directory.toString());
+    assertEquals(
+        512, HadoopSettings.of(site, HadoopBlobStore.DEFAULT_SETTINGS).getInt(CHECKSUM, 512));
   }
 
   @Test

@@ -6,8 +6,8 @@ import io.cairn.cli.CliException;
 import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.client.CheckpointName;
 import io.cairn.cli.output.OutputOptions;
-import io.cairn.coordinator.leader.store.JournalView;
-import io.cairn.coordinator.leader.store.StorePaths;
+import io.cairn.coordinator.store.StorePaths;
+import io.cairn.coordinator.store.StoreReader;
 import io.cairn.process.ExitCode;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
@@ -97,18 +97,18 @@ public final class CheckpointAddress {
    */
   public <T> T open(String typed, @Nullable String id, Work<T> work) throws InterruptedException {
     CheckpointPlace wanted = place(typed, id);
-    try (BlobStore store = JournalView.ofCompleted(BlobStores.open(wanted.root(), hadoop))) {
+    try (BlobStore store = BlobStores.open(wanted.root(), hadoop)) {
+      StoreReader reader = new StoreReader(store);
       CheckpointPlace place =
-          StoredPlaces.find(store, wanted, new Publication(PUBLISHED_WITHIN, this::note));
+          StoredPlaces.find(reader, wanted, new Publication(PUBLISHED_WITHIN, this::note));
       try {
-        var checkpoint = StoredCheckpoint.read(store, place.jobRoot(), place.directory());
+        var checkpoint = StoredCheckpoint.read(reader, place.jobRoot(), place.directory());
         return work.with(new Opened(place.root(), store, checkpoint, wanted.isNewest()));
       } catch (IOException e) {
         // The failure may only mean that a running cluster has deleted the checkpoint in the
         // meantime.
-        BlobStore now = JournalView.ofCompleted(store);
-        if (!now.exists(place.directory())) {
-          throw StoredPlaces.gone(now, place);
+        if (StoredPlaces.hasLeft(store, place)) {
+          throw StoredPlaces.gone(new StoreReader(store), place);
         }
         throw e;
       }

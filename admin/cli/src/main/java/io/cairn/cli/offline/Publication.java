@@ -1,7 +1,7 @@
 package io.cairn.cli.offline;
 
-import io.cairn.coordinator.leader.store.StorePaths;
-import io.cairn.storage.blob.BlobStore;
+import io.cairn.coordinator.store.StorePaths;
+import io.cairn.coordinator.store.StoreReader;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -23,14 +23,16 @@ public record Publication(Duration patience, Consumer<String> notes) {
    * Returns whether the directory has published metadata. It waits only while the directory has
    * pending metadata instead.
    */
-  public boolean await(BlobStore store, String directory) throws IOException, InterruptedException {
+  public boolean await(StoreReader reader, String directory)
+      throws IOException, InterruptedException {
     String metadata = StorePaths.metadata(directory);
     long begun = System.nanoTime();
     boolean noted = false;
-    while (!store.exists(metadata)) {
+    while (true) {
+      StoreReader.Status status = reader.status(directory);
       long waited = System.nanoTime() - begun;
-      if (!store.exists(StorePaths.pending(directory)) || waited >= patience.toNanos()) {
-        return store.exists(metadata); // It may have been renamed between the two looks.
+      if (status != StoreReader.Status.PENDING || waited >= patience.toNanos()) {
+        return status == StoreReader.Status.COMPLETED;
       }
       if (!noted && waited >= NOTE_NANOS) {
         noted = true;
@@ -38,6 +40,5 @@ public record Publication(Duration patience, Consumer<String> notes) {
       }
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
-    return true;
   }
 }

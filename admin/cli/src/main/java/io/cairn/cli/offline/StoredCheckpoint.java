@@ -1,19 +1,18 @@
 package io.cairn.cli.offline;
 
 import io.cairn.agent.runtime.OfflineJob;
-import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.codec.StoredMetadata;
-import io.cairn.coordinator.leader.store.StorePaths;
-import io.cairn.coordinator.protocol.snapshot.SegmentPath;
-import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.graph.OperatorNode;
+import io.cairn.coordinator.store.DamagedMetadataException;
+import io.cairn.coordinator.store.FoundCheckpoint;
+import io.cairn.coordinator.store.SnapshotNeeds;
+import io.cairn.coordinator.store.StorePaths;
+import io.cairn.coordinator.store.StoreReader;
 import io.cairn.statereader.StoredOperator;
 import io.cairn.statereader.rows.StoredRows;
-import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.BlockCopies;
-import io.cairn.storage.snapshot.Bytes;
 import io.cairn.storage.snapshot.CorruptSnapshotException;
 import io.cairn.storage.snapshot.RestoreRequest;
 import io.cairn.storage.snapshot.SnapshotReader;
@@ -21,13 +20,13 @@ import io.cairn.storage.snapshot.SnapshotRestore;
 import io.cairn.storage.snapshot.StoredSnapshot;
 import io.cairn.storage.state.CompletenessCheck;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A checkpoint as its metadata file describes it. Reading the file needs no cluster. An instance is
@@ -39,10 +38,6 @@ import java.util.Optional;
  * @param directory the checkpoint's directory
  */
 public record StoredCheckpoint(String jobRoot, String directory, StoredMetadata metadata) {
-  /** The file that marks the directory of a savepoint that {@code cairn state import} has made. */
-  public static final String IMPORT_MARKER = "_imported";
-
-  private static final long MAX_METADATA_BYTES = 256L << 20;
 
   /** A task's name, such as {@code count/3}, and the location of its snapshot. */
   public record Task(String name, StoredSnapshot snapshot) {}
@@ -57,46 +52,34 @@ public record StoredCheckpoint(String jobRoot, String directory, StoredMetadata 
    */
   public static StoredCheckpoint read(BlobStore store, String jobRoot, String directory)
       throws IOException {
-    String path = StorePaths.metadata(directory);
-    try {
-      return read(store, jobRoot, directory, path);
-    } catch (NoSuchFileException e) {
-      boolean pending = store.exists(StorePaths.pending(directory));
+    return read(new StoreReader(store), jobRoot, directory);
+  }
+
+  /** Reads a completed checkpoint as this reader has seen it. */
+  public static StoredCheckpoint read(StoreReader reader, String jobRoot, String directory)
+      throws IOException {
+    FoundCheckpoint found = find(reader, directory);
+    if (found == null || !found.completed()) {
+      boolean pending = reader.status(directory) != StoreReader.Status.ABSENT;
       throw corrupt(
-          path, 0, pending ? "is missing: the checkpoint was not published" : "is missing");
+          directory, pending ? "is missing: the checkpoint was not published" : "is missing");
     }
+    return new StoredCheckpoint(jobRoot, directory, found.metadata());
   }
 
   /** Works like {@link #read}, but also reads pending metadata. The directory may have none. */
   public static Optional<StoredCheckpoint> readEvenIfPending(
-      BlobStore store, String jobRoot, String directory) throws IOException {
-    // A leader renames the pending file, so this order cannot miss both.
-    for (String path : List.of(StorePaths.pending(directory), StorePaths.metadata(directory))) {
-      try {
-        return Optional.of(read(store, jobRoot, directory, path));
-      } catch (NoSuchFileException e) {
-        // The other name may exist.
-      }
-    }
-    return Optional.empty();
+      StoreReader reader, String jobRoot, String directory) throws IOException {
+    return Optional.ofNullable(find(reader, directory))
+        .map(found -> new StoredCheckpoint(jobRoot, directory, found.metadata()));
   }
 
-  private static StoredCheckpoint read(
-      BlobStore store, String jobRoot, String directory, String path) throws IOException {
-    byte[] file;
-    try (BlobInput in = store.open(path)) {
-      if (in.length() > MAX_METADATA_BYTES) {
-        throw corrupt(path, MAX_METADATA_BYTES, "is too large to be a metadata file");
-      }
-      file = new byte[(int) in.length()];
-      in.readFully(0, file, 0, file.length);
-    }
+  private static @Nullable FoundCheckpoint find(StoreReader reader, String directory)
+      throws IOException {
     try {
-      return new StoredCheckpoint(jobRoot, directory, MetadataCodec.decode(file));
-    } catch (CorruptSnapshotException e) {
-      throw e;
-    } catch (IOException | RuntimeException e) {
-      throw corrupt(path, 0, String.valueOf(e.getMessage()));
+      return reader.read(directory);
+    } catch (DamagedMetadataException e) {
+      throw corrupt(directory, e.problem());
     }
   }
 
@@ -106,7 +89,7 @@ public record StoredCheckpoint(String jobRoot, String directory, StoredMetadata 
     List<Task> tasks = new ArrayList<>();
     for (int i = 0; i < metadata.handles().size(); i++) {
       try {
-        tasks.add(new Task(graph.taskName(i), snapshot(metadata.handles().get(i))));
+        tasks.add(new Task(graph.taskName(i), SnapshotNeeds.of(metadata.handles().get(i))));
       } catch (IllegalArgumentException e) {
         throw new CorruptSnapshotException(
             StorePaths.metadata(directory),
@@ -162,19 +145,7 @@ public record StoredCheckpoint(String jobRoot, String directory, StoredMetadata 
     }
   }
 
-  private static StoredSnapshot snapshot(SnapshotHandle handle) {
-    return new StoredSnapshot(
-        handle.segment().map(SegmentPath::value).orElse(""),
-        handle.indexOffset(),
-        handle.indexLength(),
-        handle.indexCrc32c(),
-        handle.segments().stream().map(SegmentPath::value).toList(),
-        handle.stateBytes(),
-        0,
-        Bytes.copyOf(handle.inline().toArray()));
-  }
-
-  private static CorruptSnapshotException corrupt(String path, long offset, String problem) {
-    return new CorruptSnapshotException(path, offset, "", problem);
+  private static CorruptSnapshotException corrupt(String directory, String problem) {
+    return new CorruptSnapshotException(StorePaths.metadata(directory), 0, "", problem);
   }
 }

@@ -1,14 +1,13 @@
 package io.cairn.cli.offline;
 
 import io.cairn.cli.CliException;
+import io.cairn.coordinator.store.StoreReader;
+import io.cairn.coordinator.store.StoreReader.Listed;
 import io.cairn.process.ExitCode;
-import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -39,19 +38,29 @@ final class StoredPlaces {
    * @throws CliException if no savepoint matches either; the message says what probably happened to
    *     the checkpoint
    */
-  static CheckpointPlace find(BlobStore store, CheckpointPlace place, Publication publication)
+  static CheckpointPlace find(StoreReader reader, CheckpointPlace place, Publication publication)
       throws IOException, InterruptedException {
     if (place.isNewest()) {
-      return newest(store, place, publication);
+      return newest(reader, place, publication);
     }
-    CheckpointPlace found = named(store, place);
+    CheckpointPlace found = named(reader, place);
     boolean unused =
-        publication.await(store, found.directory()); // The reader says what is missing.
+        publication.await(reader, found.directory()); // The reader says what is missing.
     return found;
   }
 
-  private static CheckpointPlace named(BlobStore store, CheckpointPlace place) throws IOException {
-    if (store.exists(place.directory())) {
+  /**
+   * Returns whether a checkpoint has left the store. One whose directory is still there without
+   * metadata is damaged, or is being deleted.
+   */
+  static boolean hasLeft(BlobStore store, CheckpointPlace place) throws IOException {
+    return StoreReader.isGone(store, place.directory()) && !store.exists(place.directory());
+  }
+
+  private static CheckpointPlace named(StoreReader reader, CheckpointPlace place)
+      throws IOException {
+    if (reader.store().exists(place.directory())
+        || reader.status(place.directory()) == StoreReader.Status.COMPLETED) {
       return place;
     }
     Matcher typed = IN_JOB.matcher(place.directory());
@@ -59,30 +68,27 @@ final class StoredPlaces {
       throw new CliException(ExitCode.USAGE, CheckpointPlace.unknown(place.directory()));
     }
     String wanted = typed.group("name");
-    List<BlobInfo> savepoints = store.list(typed.group("job") + "/savepoints");
-    List<BlobInfo> candidates = wanted.matches("[0-9]+") ? taken(store, savepoints) : savepoints;
-    return candidates.stream()
-        .filter(savepoint -> isMeant(savepoint, wanted))
-        .max(Comparator.comparingLong(savepoint -> idOf(savepoint.name())))
-        .map(found -> new CheckpointPlace(place.root(), found.path(), found.path()))
-        .orElseThrow(() -> gone(store, place, typed, savepoints));
+    List<Listed> all = reader.list(typed.group("job"));
+    for (Listed one : all) {
+      if (one.savepoint()
+          && isMeant(one, wanted)
+          && !(wanted.matches("[0-9]+") && reader.isImported(one.directory()))) {
+        return new CheckpointPlace(place.root(), one.directory(), one.directory());
+      }
+    }
+    throw gone(place, typed, all);
   }
 
   /** Returns the job's checkpoint or savepoint with the highest id that is or gets published. */
   private static CheckpointPlace newest(
-      BlobStore store, CheckpointPlace job, Publication publication)
+      StoreReader reader, CheckpointPlace job, Publication publication)
       throws IOException, InterruptedException {
-    TreeMap<Long, CheckpointPlace> places = new TreeMap<>(Comparator.reverseOrder());
-    for (BlobInfo found : store.list(job.jobRoot() + "/checkpoints")) {
-      places.put(
-          idOf("-" + found.name()), new CheckpointPlace(job.root(), job.jobRoot(), found.path()));
-    }
-    for (BlobInfo found : taken(store, store.list(job.jobRoot() + "/savepoints"))) {
-      places.put(idOf(found.name()), new CheckpointPlace(job.root(), found.path(), found.path()));
-    }
-    for (CheckpointPlace place : places.values()) {
-      if (publication.await(store, place.directory())) {
-        return place;
+    for (Listed one : reader.list(job.jobRoot())) {
+      // An imported savepoint has its original's id.
+      if (!(one.savepoint() && reader.isImported(one.directory()))
+          && publication.await(reader, one.directory())) {
+        String root = one.savepoint() ? one.directory() : job.jobRoot();
+        return new CheckpointPlace(job.root(), root, one.directory());
       }
     }
     throw failed(
@@ -90,19 +96,7 @@ final class StoredPlaces {
             .formatted(job.jobRoot(), job.root()));
   }
 
-  /** Returns the savepoints that the job has taken. An imported one has its original's id. */
-  private static List<BlobInfo> taken(BlobStore store, List<BlobInfo> savepoints)
-      throws IOException {
-    List<BlobInfo> taken = new ArrayList<>();
-    for (BlobInfo savepoint : savepoints) {
-      if (!store.exists(savepoint.path() + "/" + StoredCheckpoint.IMPORT_MARKER)) {
-        taken.add(savepoint);
-      }
-    }
-    return taken;
-  }
-
-  private static boolean isMeant(BlobInfo savepoint, String wanted) {
+  private static boolean isMeant(Listed savepoint, String wanted) {
     Matcher parts = SAVEPOINT.matcher(savepoint.name());
     return parts.matches()
         && (parts.group("id").equals(wanted) || parts.group("name").equals(wanted));
@@ -111,23 +105,19 @@ final class StoredPlaces {
   /**
    * Returns the error for a checkpoint that does not exist, or was deleted while it was being read.
    */
-  static CliException gone(BlobStore store, CheckpointPlace place) throws IOException {
+  static CliException gone(StoreReader reader, CheckpointPlace place) throws IOException {
     Matcher typed = IN_JOB.matcher(place.directory());
     return typed.matches()
-        ? gone(store, place, typed, store.list(typed.group("job") + "/savepoints"))
+        ? gone(place, typed, reader.list(typed.group("job")))
         : new CliException(ExitCode.FAILED, place.directory() + " was deleted meanwhile");
   }
 
-  private static CliException gone(
-      BlobStore store, CheckpointPlace place, Matcher typed, List<BlobInfo> savepoints) {
+  private static CliException gone(CheckpointPlace place, Matcher typed, List<Listed> all) {
     String job = typed.group("job");
     String name = typed.group("name");
-    List<Long> kept;
-    try {
-      kept = checkpoints(store, job);
-    } catch (IOException e) {
-      return new CliException(ExitCode.FAILED, place.root() + " cannot be read: " + e.getMessage());
-    }
+    List<Long> kept =
+        all.stream().filter(one -> !one.savepoint() && one.id() >= 0).map(Listed::id).toList();
+    List<Listed> savepoints = all.stream().filter(Listed::savepoint).toList();
     String number = job.substring(job.indexOf('/') + 1);
     if (kept.isEmpty() && savepoints.isEmpty()) {
       return failed(
@@ -139,7 +129,10 @@ final class StoredPlaces {
               + " such job, or it has ended, and its checkpoints were deleted");
     }
     String there = "; the store has " + named(kept, savepoints);
-    long id = typed.group("kind").equals("checkpoints") ? idOf("-" + name) : -1;
+    long id =
+        typed.group("kind").equals("checkpoints") && name.matches("[0-9]{1,18}")
+            ? Long.parseLong(name)
+            : -1;
     if (id < 0) {
       return failed(
           "job " + number + " has no savepoint '" + name + "' in " + place.root() + there);
@@ -165,26 +158,11 @@ final class StoredPlaces {
     return new CliException(ExitCode.FAILED, line);
   }
 
-  private static String named(List<Long> checkpoints, List<BlobInfo> savepoints) {
+  private static String named(List<Long> checkpoints, List<Listed> savepoints) {
     List<String> names = new ArrayList<>();
     checkpoints.stream().limit(MOST_NAMED).forEach(id -> names.add(String.valueOf(id)));
     savepoints.stream().limit(MOST_NAMED).forEach(savepoint -> names.add(savepoint.name()));
     boolean all = names.size() == checkpoints.size() + savepoints.size();
     return String.join(", ", names) + (all ? "" : ", …");
-  }
-
-  /** Returns the ids of the job's checkpoints in the store, the newest first. */
-  private static List<Long> checkpoints(BlobStore store, String job) throws IOException {
-    return store.list(job + "/checkpoints").stream()
-        .map(checkpoint -> idOf("-" + checkpoint.name()))
-        .filter(id -> id >= 0)
-        .sorted(Comparator.reverseOrder())
-        .toList();
-  }
-
-  /** Returns the number at the end of a directory's name, or -1 if there is none. */
-  private static long idOf(String directory) {
-    Matcher parts = Pattern.compile(".*-([0-9]{1,18})").matcher(directory);
-    return parts.matches() ? Long.parseLong(parts.group(1)) : -1;
   }
 }

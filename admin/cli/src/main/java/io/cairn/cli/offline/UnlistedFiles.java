@@ -6,9 +6,9 @@ import io.cairn.cli.CliException;
 import io.cairn.cli.TypedPlace;
 import io.cairn.cli.client.AdminOptions;
 import io.cairn.coordinator.codec.StoredMetadata;
-import io.cairn.coordinator.leader.store.JournalView;
-import io.cairn.coordinator.leader.store.MetadataFiles;
-import io.cairn.coordinator.leader.store.StorePaths;
+import io.cairn.coordinator.store.MetadataFiles;
+import io.cairn.coordinator.store.StorePaths;
+import io.cairn.coordinator.store.StoreReader;
 import io.cairn.process.ExitCode;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
@@ -30,14 +30,14 @@ import java.util.regex.Pattern;
 final class UnlistedFiles {
   private static final Pattern IN_JOB = Pattern.compile("jobs/([0-9]{1,18})(/.*)?");
   private static final Set<String> OF_SAVEPOINT =
-      Set.of("_metadata", "_metadata.pending", StoredCheckpoint.IMPORT_MARKER, "segments");
+      Set.of("_metadata", "_metadata.pending", StorePaths.IMPORT_MARKER, "segments");
 
   private final BlobStore store;
   private final CheckpointPlace place;
   private final AdminOptions admin;
 
   UnlistedFiles(BlobStore store, CheckpointPlace place, AdminOptions admin) {
-    this.store = JournalView.of(store);
+    this.store = store;
     this.place = place;
     this.admin = admin;
   }
@@ -65,7 +65,7 @@ final class UnlistedFiles {
     if (own
         && inJob.matches()
         && jobs.stream().anyMatch(job -> job.id() == Long.parseLong(inJob.group(1)))
-        && !store.exists(place.jobRoot() + "/" + StoredCheckpoint.IMPORT_MARKER)) {
+        && !store.exists(place.jobRoot() + "/" + StorePaths.IMPORT_MARKER)) {
       throw refusal(
           "the cluster manages these files; use 'cairn %s delete job-%s %s'"
               .formatted(
@@ -99,17 +99,21 @@ final class UnlistedFiles {
     }
   }
 
-  private List<String> directories() throws IOException {
+  private List<String> directories(StoreReader reader) throws IOException {
     return place.isNewest()
-        ? store.list(place.jobRoot() + "/checkpoints").stream().map(BlobInfo::path).toList()
+        ? reader.list(place.jobRoot()).stream()
+            .filter(one -> !one.savepoint())
+            .map(StoreReader.Listed::directory)
+            .toList()
         : List.of(place.directory());
   }
 
   private List<StoredMetadata> metadata() throws IOException {
     List<StoredMetadata> all = new ArrayList<>();
-    for (String directory : directories()) {
+    StoreReader reader = new StoreReader(store);
+    for (String directory : directories(reader)) {
       try {
-        StoredCheckpoint.readEvenIfPending(store, place.jobRoot(), directory)
+        StoredCheckpoint.readEvenIfPending(reader, place.jobRoot(), directory)
             .ifPresent(checkpoint -> all.add(checkpoint.metadata()));
       } catch (CorruptSnapshotException damaged) {
         // No job can start from it, but it may still hold data that must go.
@@ -168,15 +172,16 @@ final class UnlistedFiles {
   /** Deletes the metadata first, so that nothing half deleted can be restored. */
   void delete() throws IOException {
     MetadataFiles files = new MetadataFiles(store);
-    if (place.isNewest()) {
-      store.deleteTree(StorePaths.journals(place.jobRoot()));
+    // COMMIT POINT: a checkpoint cannot be restored once its metadata is deleted.
+    if (!place.isNewest()) {
+      files.deleteCheckpoint(place.directory());
+      return;
     }
-    for (String directory :
-        directories()) { // COMMIT POINT: the checkpoint cannot be restored from here on.
-      files.deleteCheckpoint(directory);
+    store.deleteTree(StorePaths.journals(place.jobRoot()));
+    for (BlobInfo directory : store.list(place.jobRoot() + "/checkpoints")) {
+      files.deleteCheckpoint(directory.path());
     }
-    if (place.isNewest()) {
-      store.deleteTree(place.jobRoot() + "/segments");
-    }
+    store.deleteTree(place.jobRoot() + "/segments");
+    store.deleteTree(StorePaths.marks(place.jobRoot()));
   }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.cli.CliException;
 import io.cairn.cli.output.OutputOptions;
 import io.cairn.cli.terminal.Words;
+import io.cairn.coordinator.store.StoreReader;
 import io.cairn.process.ExitCode;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.CorruptSnapshotException;
@@ -64,7 +65,7 @@ public final class VerifyCommand implements Callable<Integer> {
             found.verify(verifier, store, checkpoint, task, sizes);
           }
           verifier.verifyRest().forEach(e -> found.damage.add(String.valueOf(e.getMessage())));
-          if (!found.damage.isEmpty() && !store.exists(checkpoint.directory())) {
+          if (!found.damage.isEmpty() && StoreReader.isGone(store, checkpoint.directory())) {
             throw new NoSuchFileException(checkpoint.directory());
           }
           ObjectNode answer = found.json(checkpoint, checkpoint.tasks().size(), sizes);

@@ -3,6 +3,7 @@ package io.cairn.cli.operations;
 import io.cairn.cli.offline.Publication;
 import io.cairn.cli.offline.StoredCheckpoint;
 import io.cairn.coordinator.state.model.Library;
+import io.cairn.coordinator.store.StoreReader;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobOutput;
@@ -71,7 +72,8 @@ final class JobBackup {
   }
 
   private void copy(String jobRoot, String directory) throws IOException, InterruptedException {
-    boolean unused = publication.await(from, directory); // The next line says what is missing.
+    boolean unused =
+        publication.await(new StoreReader(from), directory); // The next line says what is missing.
     StoredCheckpoint savepoint = StoredCheckpoint.read(from, jobRoot, directory);
     String jar = "jars/" + savepoint.metadata().spec().jarSha256() + ".jar";
     if (from.exists(jar)) {

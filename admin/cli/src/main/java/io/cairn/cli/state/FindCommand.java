@@ -10,6 +10,7 @@ import io.cairn.cli.TypedPlace;
 import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.offline.CheckpointAddress;
 import io.cairn.cli.offline.StoredCheckpoint;
+import io.cairn.coordinator.store.StorePaths;
 import io.cairn.process.ExitCode;
 import io.cairn.statereader.InspectException;
 import io.cairn.storage.blob.BlobStore;
@@ -230,7 +231,7 @@ final class FindCommand implements Callable<Integer> {
       if (checkpoint == null && running && found.size() > 1) {
         continue; // These are probably the segments of a checkpoint that began after the listing.
       }
-      boolean imported = store.exists(holder.root() + "/" + StoredCheckpoint.IMPORT_MARKER);
+      boolean imported = store.exists(holder.root() + "/" + StorePaths.IMPORT_MARKER);
       boolean listed = own && holder.job() != 0 && !imported && (known == null || info != null);
       ObjectNode one = holders.addObject().put("jobId", holder.job());
       String command = DELETE + root + holder.root() + (inJob ? " --all" : "");

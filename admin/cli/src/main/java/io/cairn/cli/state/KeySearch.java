@@ -2,8 +2,7 @@ package io.cairn.cli.state;
 
 import io.cairn.cli.offline.StoredCheckpoint;
 import io.cairn.cli.terminal.Words;
-import io.cairn.coordinator.leader.store.JournalView;
-import io.cairn.coordinator.leader.store.StorePaths;
+import io.cairn.coordinator.store.StoreReader;
 import io.cairn.statereader.InspectException;
 import io.cairn.statereader.KeyRows;
 import io.cairn.statereader.OperatorReader;
@@ -154,9 +153,7 @@ final class KeySearch {
           }
         }
       } catch (IOException e) {
-        BlobStore now = JournalView.of(store);
-        if (now.exists(StorePaths.metadata(directory))
-            || now.exists(StorePaths.pending(directory))) {
+        if (!StoreReader.isGone(store, directory)) {
           notSearched.add(shown + directory + " cannot be read: " + e.getMessage());
         } else if (newest) {
           return false;

@@ -1,12 +1,11 @@
 package io.cairn.cli.state;
 
 import io.cairn.cli.offline.CheckpointAddress;
-import io.cairn.cli.offline.StoredCheckpoint;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.codec.StoredMetadata;
-import io.cairn.coordinator.leader.store.StorePaths;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
+import io.cairn.coordinator.store.StorePaths;
 import io.cairn.statereader.InspectException;
 import io.cairn.statereader.OperatorReader;
 import io.cairn.statereader.StoredOperator;
@@ -96,7 +95,7 @@ final class NewSavepoint {
       throws IOException {
     StoredMetadata original = base.metadata();
     // Creating this file fails if another import has chosen the same directory.
-    try (BlobOutput marker = store.create(directory + "/" + StoredCheckpoint.IMPORT_MARKER)) {
+    try (BlobOutput marker = store.create(directory + "/" + StorePaths.IMPORT_MARKER)) {
       marker.write((base.found().checkpoint().directory() + "\n").getBytes(StandardCharsets.UTF_8));
     }
     try (TaskUploads uploads =

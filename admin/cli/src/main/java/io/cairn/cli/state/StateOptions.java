@@ -7,9 +7,8 @@ import io.cairn.cli.flink.FlinkStateCode;
 import io.cairn.cli.offline.CheckpointAddress;
 import io.cairn.cli.output.OutputOptions;
 import io.cairn.cli.wanted.LibraryJars;
-import io.cairn.coordinator.leader.store.JournalView;
-import io.cairn.coordinator.leader.store.StorePaths;
 import io.cairn.coordinator.state.model.JobSpec;
+import io.cairn.coordinator.store.StoreReader;
 import io.cairn.process.ExitCode;
 import io.cairn.statereader.InspectException;
 import java.io.IOException;
@@ -107,8 +106,7 @@ final class StateOptions {
   }
 
   private static boolean isDeleted(CheckpointAddress.Opened found) throws IOException {
-    return !JournalView.of(found.store())
-        .exists(StorePaths.metadata(found.checkpoint().directory()));
+    return StoreReader.isGone(found.store(), found.checkpoint().directory());
   }
 
   private @Nullable DeclaredState code(CheckpointAddress.Opened found) {

@@ -1,8 +1,7 @@
 package io.cairn.cli.state;
 
 import io.cairn.cli.offline.StoredCheckpoint;
-import io.cairn.coordinator.leader.store.JournalView;
-import io.cairn.coordinator.leader.store.StorePaths;
+import io.cairn.coordinator.store.StoreReader;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.CorruptSnapshotException;
@@ -25,28 +24,28 @@ record StoredJob(
   /** Returns the ids of the jobs in a store in ascending order, after a 0 for the root. */
   static List<Long> ids(BlobStore store) throws IOException {
     List<Long> ids = new ArrayList<>(List.of(0L));
-    for (BlobInfo job : store.list("jobs")) {
-      if (job.name().matches("[1-9][0-9]{0,17}")) {
-        ids.add(Long.parseLong(job.name()));
-      }
-    }
-    return ids.stream().sorted().toList();
+    new StoreReader(store).jobs().forEach(job -> ids.add(job.value()));
+    return ids;
   }
 
-  static StoredJob read(BlobStore files, long id) throws IOException {
-    BlobStore store = JournalView.of(files);
+  static StoredJob read(BlobStore store, long id) throws IOException {
+    StoreReader reader = new StoreReader(store);
     StoredJob job = new StoredJob(id, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     String directory = "jobs/" + id;
-    if (id != 0) {
-      job.roots.add(directory);
-      for (BlobInfo checkpoint : store.list(directory + "/checkpoints")) {
-        job.add(store, directory, checkpoint.path());
+    if (id == 0) {
+      for (BlobInfo entry : store.list("")) {
+        if (entry.directory() && isSavepoint(reader, entry.path())) {
+          job.roots.add(entry.path());
+          job.add(reader, entry.path(), entry.path());
+        }
       }
-    }
-    for (BlobInfo savepoint : store.list(id == 0 ? "" : directory + "/savepoints")) {
-      if (savepoint.directory() && (id != 0 || isSavepoint(store, savepoint.path()))) {
-        job.roots.add(savepoint.path());
-        job.add(store, savepoint.path(), savepoint.path());
+    } else {
+      job.roots.add(directory);
+      for (StoreReader.Listed one : reader.list(directory)) {
+        if (one.savepoint()) {
+          job.roots.add(one.directory());
+        }
+        job.add(reader, one.savepoint() ? one.directory() : directory, one.directory());
       }
     }
     job.checkpoints.sort(
@@ -54,14 +53,13 @@ record StoredJob(
     return job;
   }
 
-  private static boolean isSavepoint(BlobStore store, String directory) throws IOException {
-    return store.exists(StorePaths.metadata(directory))
-        || store.exists(directory + "/" + StoredCheckpoint.IMPORT_MARKER);
+  private static boolean isSavepoint(StoreReader reader, String directory) throws IOException {
+    return reader.status(directory) == StoreReader.Status.COMPLETED || reader.isImported(directory);
   }
 
-  private void add(BlobStore store, String root, String directory) throws IOException {
+  private void add(StoreReader reader, String root, String directory) throws IOException {
     try {
-      StoredCheckpoint.readEvenIfPending(store, root, directory).ifPresent(checkpoints::add);
+      StoredCheckpoint.readEvenIfPending(reader, root, directory).ifPresent(checkpoints::add);
     } catch (CorruptSnapshotException e) {
       damaged.add(directory);
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.cli.CliException;
+import io.cairn.coordinator.store.StoreReader;
 import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.InMemoryBlobStore;
@@ -34,7 +35,7 @@ class StoredPlacesTest {
 
   private String found(String typed) throws Exception {
     CheckpointPlace place =
-        StoredPlaces.find(store, CheckpointPlace.parse(typed, ROOT), publication);
+        StoredPlaces.find(new StoreReader(store), CheckpointPlace.parse(typed, ROOT), publication);
     assertEquals(place.directory().contains("/checkpoints/"), !place.jobRoot().contains("-13"));
     return place.directory();
   }
@@ -83,14 +84,16 @@ class StoredPlacesTest {
     String savepoint = "jobs/7/savepoints/fresh-23";
     pending(savepoint);
     CheckpointPlace named = CheckpointPlace.parse("7/fresh", ROOT);
-    assertEquals(savepoint, StoredPlaces.find(publishingLate(), named, publication).directory());
+    assertEquals(
+        savepoint,
+        StoredPlaces.find(new StoreReader(publishingLate()), named, publication).directory());
     assertTrue(store.exists(savepoint + "/_metadata"));
 
     pending("jobs/7/checkpoints/24");
     CheckpointPlace newest = CheckpointPlace.newest(ROOT, "7");
     assertEquals(
         "jobs/7/checkpoints/24",
-        StoredPlaces.find(publishingLate(), newest, publication).directory());
+        StoredPlaces.find(new StoreReader(publishingLate()), newest, publication).directory());
   }
 
   @Test

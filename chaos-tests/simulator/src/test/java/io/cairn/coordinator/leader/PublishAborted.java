@@ -1,11 +1,11 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.codec.MetadataCodec;
-import io.cairn.coordinator.leader.store.MetadataFiles;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.CheckpointStatus;
 import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
 import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.store.MetadataFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

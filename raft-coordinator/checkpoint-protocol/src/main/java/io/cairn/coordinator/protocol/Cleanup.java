@@ -23,14 +23,19 @@ public sealed interface Cleanup extends Command {
 
   /**
    * Subsumes a completed checkpoint or savepoint at a user's request. The caller has made sure that
-   * no job still needs it for a restart.
+   * no other job starts from it.
+   *
+   * @param jobEnded whether the job will never restart, so that its restore point may go too
    */
-  record Delete(CheckpointId id, String who) implements Cleanup {
+  record Delete(CheckpointId id, String who, boolean jobEnded) implements Cleanup {
     @Override
     public StepResult step(JobCheckpoints state, long nowMillis) {
       CheckpointState completed = state.get(id);
       if (completed == null || completed.status() != CheckpointStatus.COMPLETED) {
         return StepResult.refused(state, Reason.WRONG_STATUS, id);
+      }
+      if (!jobEnded && id.equals(state.newestCompleted())) {
+        return StepResult.refused(state, Reason.RESTORE_POINT, id);
       }
       Draft draft = new Draft(state, nowMillis);
       draft.subsume(completed.deletedBy(who));
@@ -87,15 +92,20 @@ public sealed interface Cleanup extends Command {
   /**
    * Drops a checkpoint that has ended. It stays while it holds segments for an unfinished
    * checkpoint, and a savepoint stays until its directory has been deleted.
+   *
+   * @param mayRestart whether the job may get another attempt. What it has {@linkplain GivenUp
+   *     given up} is then remembered until the store shows that
    */
-  record Forget(CheckpointId id) implements Cleanup {
+  record Forget(CheckpointId id, boolean mayRestart) implements Cleanup {
     @Override
     public StepResult step(JobCheckpoints state, long nowMillis) {
       CheckpointState ended = state.get(id);
       if (ended == null || !ended.status().hasEnded()) {
         return StepResult.refused(state, Reason.WRONG_STATUS, id);
       }
-      return ended.segments().size() > 0 || ended.hasOwnDirectory()
+      boolean unmarked =
+          mayRestart && GivenUp.of(state).stream().anyMatch(ids -> ids.last().equals(id));
+      return ended.segments().size() > 0 || ended.hasOwnDirectory() || unmarked
           ? StepResult.refused(state, Reason.HAS_FILES, id)
           : StepResult.to(state.without(id));
     }

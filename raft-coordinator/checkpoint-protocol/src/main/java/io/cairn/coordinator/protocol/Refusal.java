@@ -39,6 +39,8 @@ public record Refusal(
     OUTDATED,
     /** The checkpoint is about to complete, and the command has to wait for that. */
     COMMITTING,
+    /** The job needs the checkpoint for its next restart. */
+    RESTORE_POINT,
     /** The checkpoint still has files that must not be forgotten. */
     HAS_FILES
   }

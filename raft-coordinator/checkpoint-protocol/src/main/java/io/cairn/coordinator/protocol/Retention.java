@@ -13,6 +13,13 @@ import java.util.function.Predicate;
  * @param kept the older ones that stay too, because the caller may want to go back to them
  */
 public record Retention(long count, Predicate<CheckpointId> kept) {
+  /** Refuses a count with which the restore point would go. */
+  public Retention {
+    if (count < 1) {
+      throw new IllegalArgumentException("at least one checkpoint must stay, not " + count);
+    }
+  }
+
   /**
    * Returns the completed checkpoints that are neither among the newest nor needed for replicas.
    */

@@ -36,6 +36,27 @@
  * condemned only when no checkpoint holds it, and no later ack may name a file that is not held,
  * unless that file was written for the ack's own checkpoint.
  *
+ * <h2>The caller's duties</h2>
+ *
+ * <ol>
+ *   <li>Apply the commands of one job in the order of the log, and act only on a state that the log
+ *       has committed.
+ *   <li>Send {@code Complete} only when the checkpoint's metadata is durable in the store.
+ *   <li>Let the sinks commit only up to the newest completed checkpoint.
+ *   <li>Start tasks only after {@code BeginAttempt} was accepted, and restore them from the newest
+ *       completed checkpoint. Tell the protocol in which attempt each task began.
+ *   <li>Before that, go forward to a newer savepoint of the ended attempt, or abort it if it is
+ *       COMMITTING. The new attempt would otherwise roll back the savepoint's output.
+ *   <li>Before {@code BeginAttempt} and before {@code FilesDeleted}, mark in the store what is
+ *       {@link io.cairn.coordinator.protocol.GivenUp}.
+ *   <li>Delete only condemned segments, and only the metadata of SUBSUMED or ABORTED checkpoints.
+ *       Delete the metadata first.
+ *   <li>Before {@code GoBack}, get consent to repeated output, and abort the unfinished
+ *       checkpoints. Begin a new attempt after each {@code Recovery} command.
+ *   <li>Abort a checkpoint that is doomed or overdue, and each one of a failed attempt that cannot
+ *       be salvaged.
+ * </ol>
+ *
  * <h2>The invariants</h2>
  *
  * <p>The numbers are those of {@code docs/architecture.md}.
@@ -49,9 +70,9 @@
  *   <li>8. A replaced leader or attempt changes nothing.
  * </ul>
  *
- * <p>The module {@code protocol-checker} states them as code. It steps these classes through every
- * order of events in small scopes, and also checks that the committed output has no gap and no
- * repetition.
+ * <p>The module {@code protocol-checker} steps these classes through every order of events in small
+ * scopes. It also checks that the committed output has no gap and no repetition, even if the log is
+ * lost and the job is restored from the store alone.
  *
  * <h2>Where to read</h2>
  *

@@ -80,14 +80,9 @@ public record StoredMetadata(
         false);
   }
 
-  /**
-   * Returns whether the job's sinks may have committed their output up to here.
-   *
-   * @param published whether the file has its final name. A pending checkpoint may have completed,
-   *     but a restart aborts a pending savepoint
-   */
-  public boolean mayBeCommitted(boolean published) {
-    return kind.isProgress() || (servesRestarts && published);
+  /** Returns whether the job's sinks may have committed their output up to here. */
+  public boolean mayBeCommitted() {
+    return kind.isProgress() || servesRestarts;
   }
 
   /** Checks that there is a handle per task. */

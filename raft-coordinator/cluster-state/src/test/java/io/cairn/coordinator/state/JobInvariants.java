@@ -3,7 +3,7 @@ package io.cairn.coordinator.state;
 import static io.cairn.coordinator.state.Invariants.require;
 import static io.cairn.coordinator.state.Invariants.same;
 
-import io.cairn.coordinator.checker.ProtocolInvariants;
+import io.cairn.coordinator.invariants.ProtocolInvariants;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.CheckpointStatus;
 import io.cairn.coordinator.protocol.JobCheckpoints;

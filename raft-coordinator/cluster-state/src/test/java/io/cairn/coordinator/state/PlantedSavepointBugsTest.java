@@ -89,7 +89,8 @@ class PlantedSavepointBugsTest {
                   && !kept.id().equals(durable.checkpoint())) {
 
                 return new Step(
-                    ProtocolSteps.apply(step.next(), job.id(), new Cleanup.Delete(kept.id(), "")),
+                    ProtocolSteps.apply(
+                        step.next(), job.id(), new Cleanup.Delete(kept.id(), "", true)),
                     step.outcomes(),
                     List.of());
               }

@@ -177,8 +177,11 @@ final class SavepointInvariants {
     }
     if (now.kind() == CheckpointKind.SAVEPOINT && now.status() == CheckpointStatus.ABORTED) {
       require(now.abort() != AbortReason.NEWER_COMPLETION, "a savepoint gave way to a checkpoint");
+      // One that serves restarts must give way, because the attempt rolls its output back.
       require(
-          now.abort() != AbortReason.NEWER_ATTEMPT || was.status().wantsAcks(),
+          now.abort() != AbortReason.NEWER_ATTEMPT
+              || was.status().wantsAcks()
+              || RequestContext.of(was).servesRestarts(),
           "a durable savepoint gave way to an attempt");
     }
     if (now.kind() == CheckpointKind.SAVEPOINT && now.status() == CheckpointStatus.COMPLETED) {

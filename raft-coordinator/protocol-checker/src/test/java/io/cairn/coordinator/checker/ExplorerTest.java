@@ -18,8 +18,9 @@ class ExplorerTest {
   static Set<String> check(List<Scope> scopes) {
     Set<String> reached = new TreeSet<>();
     for (Scope scope : scopes) {
+      long begun = System.nanoTime();
       Explorer.Coverage coverage = Explorer.check(scope);
-      System.out.println(scope + ": " + coverage);
+      System.out.printf("%s: %s in %.1f s%n", scope, coverage, (System.nanoTime() - begun) / 1e9);
       reached.addAll(coverage.commands());
     }
     return reached;

@@ -3,6 +3,7 @@ package io.cairn.coordinator.checker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.invariants.Violation;
 import io.cairn.servers.junit.PlantedSource;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
@@ -11,9 +12,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Proves the checker. Each test edits one line of the shipped protocol, and names the finding. */
+/** Proves the checker. Each test edits one line of the shipped classes, and names the finding. */
 @Tag("simulator")
 class PlantedProtocolBugsTest {
+  private static final Path STORE =
+      Path.of("../checkpoint-store/src/main/java/io/cairn/coordinator/store");
+  private static final Path READER = STORE.resolve("StoreReader.java");
+  private static final Path AGENT =
+      Path.of("../../task-agent/src/main/java/io/cairn/agent/uploads/JobUploads.java");
+  private static final Path APPENDS =
+      Path.of("../../storage/src/main/java/io/cairn/storage/snapshot/AppendRule.java");
+
   private Path directory = Path.of("");
   private String finding = "";
 
@@ -38,7 +47,11 @@ class PlantedProtocolBugsTest {
 
   private PlantedSource edit(String type, String right, String wrong) throws Exception {
     Path sources = Path.of("../checkpoint-protocol/src/main/java/io/cairn/coordinator/protocol");
-    return new PlantedSource(directory).edit(sources.resolve(type + ".java"), right, wrong);
+    return edit(sources.resolve(type + ".java"), right, wrong);
+  }
+
+  private PlantedSource edit(Path file, String right, String wrong) throws Exception {
+    return new PlantedSource(directory).edit(file, right, wrong);
   }
 
   @SuppressWarnings("unchecked") // Run implements that interface
@@ -235,5 +248,114 @@ class PlantedProtocolBugsTest {
   void aCheckpointBuildsOnAMissingFileAndNoneCompletesAgain() throws Exception {
     assertFound(
         "files", "liveness", edit("Taking", "state.files().lacks(wanted.segments())", "false"));
+  }
+
+  @Test
+  void onlyTheFirstAckOfABatchProtectsItsFiles() throws Exception {
+    assertFound(
+        "batches",
+        "invariant 7",
+        edit("Acknowledge", "ack.handle().segments() != held", "held == null"));
+  }
+
+  @Test
+  void aTaskThatHasNotRestartedIsTakenForAReplacedOne() throws Exception {
+    assertFound(
+        "regions", "invariant 2", edit("CheckpointState", "runs.began(this, task)", "attempt"));
+  }
+
+  @Test
+  void retentionTakesTheCheckpointForARollback() throws Exception {
+    assertFound(
+        "rollbacks", "retention", edit("Draft", "!retention.kept().test(old.id())", "true"));
+  }
+
+  @Test
+  void retentionTakesTheLastCheckpointWithAllReplicas() throws Exception {
+    assertFound("rollbacks", "retention", edit("Retention", "replicated < older", "false"));
+  }
+
+  @Test
+  void aUserDeletesTheRestorePoint() throws Exception {
+    assertFound("batches", "invariant 4", edit("Cleanup", "!jobEnded &&", "false &&"));
+  }
+
+  @Test
+  void aCheckpointIsForgottenBeforeItIsMarked() throws Exception {
+    assertFound("savepoints", "lost log", edit("Cleanup", "|| unmarked", ""));
+  }
+
+  @Test
+  void anAbortedCheckpointIsRestoredBecauseItIsWhole() throws Exception {
+    assertFound("batches", "lost log", edit(READER, "&& id > 0", "&& false"));
+  }
+
+  @Test
+  void aPendingCheckpointIsPassedOver() throws Exception {
+    assertFound(
+        "batches",
+        "lost log",
+        edit(
+            READER,
+            "found != null && mayBeCommitted(found)",
+            "found != null && found.completed() && mayBeCommitted(found)"));
+  }
+
+  @Test
+  void aTornFileStopsTheRestore() throws Exception {
+    assertFound(
+        "batches", "lost log", edit(READER, "|| !MetadataCodec.endsWithItsChecksum(file)", ""));
+  }
+
+  @Test
+  void aJournalIsOverlooked() throws Exception {
+    assertFound("journals", "lost log", edit(READER, "if (entry.hasMetadata())", "if (false)"));
+  }
+
+  @Test
+  void aJournalEndsWhatItHasNotHeardOf() throws Exception {
+    assertFound(
+        "journals", "lost log", edit(STORE.resolve("JournalRecord.java"), "id <= last && ", ""));
+  }
+
+  @Test
+  void theAgentBuildsOnAnAbortedCheckpoint() throws Exception {
+    assertFound(
+        "agent's bases",
+        "agent",
+        edit(
+            AGENT,
+            "new Key(running.getBaseCheckpoint(), id.task())",
+            "new Key(id.checkpointId() - 1, id.task())"));
+  }
+
+  @Test
+  void theAgentForgetsTheBaseOfARunningCheckpoint() throws Exception {
+    assertFound(
+        "agent's bases", "agent", edit(AGENT, "bases.add(running.getBaseCheckpoint());", ""));
+  }
+
+  @Test
+  void theAgentDropsASnapshotThatIsFasterThanItsView() throws Exception {
+    assertFound("agent", "agent", edit(AGENT, "checkpoint <= announced && ", ""));
+  }
+
+  @Test
+  void theAgentDeletesTheSnapshotsOfTheRestorePoint() throws Exception {
+    assertFound(
+        "agent",
+        "agent",
+        edit(AGENT, "id.checkpointId() == view.getCompletedCheckpoint()", "false"));
+  }
+
+  @Test
+  void theAgentDoesNotRepeatTheAckOfItsPredecessor() throws Exception {
+    assertFound(
+        "agent's restart", "invariant 2", edit(AGENT, "actions.acknowledge(id, uploaded);", ""));
+  }
+
+  @Test
+  void theAgentAppendsToASegmentThatItsBaseLacks() throws Exception {
+    assertFound("agent's bases", "agent", edit(APPENDS, "ofBase.contains(segment)", "true"));
   }
 }

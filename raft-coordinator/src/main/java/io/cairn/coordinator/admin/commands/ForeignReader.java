@@ -1,22 +1,18 @@
 package io.cairn.coordinator.admin.commands;
 
-import io.cairn.coordinator.codec.MetadataCodec;
-import io.cairn.coordinator.codec.StoredMetadata;
 import io.cairn.coordinator.http.ProblemException;
-import io.cairn.coordinator.leader.store.StorePaths;
-import io.cairn.coordinator.leader.store.WholeFiles;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
-import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
-import io.cairn.storage.blob.BlobInfo;
+import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.store.DamagedMetadataException;
+import io.cairn.coordinator.store.FoundCheckpoint;
+import io.cairn.coordinator.store.StorePaths;
+import io.cairn.coordinator.store.StoreReader;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.StoreOwner;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
-import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,45 +21,19 @@ import org.jspecify.annotations.Nullable;
  * has one <em>handle</em> per task, which lists the segments that hold the task's state. This class
  * only reads. Its methods block, and only one thread may use it.
  *
- * <p>A cluster first writes the metadata under a <em>pending</em> name, once the snapshots of all
- * tasks are durable. It later <em>publishes</em> the file under its final name. The sinks may
- * commit the checkpoint's output between these two steps, so this class treats pending metadata
- * like published metadata. Restoring the newest checkpoint of either kind commits no output twice,
- * whether or not the other cluster completed that checkpoint.
+ * <p>The {@link StoreReader} decides which checkpoint is a job's newest. This class applies the
+ * user's choice, and words the refusals.
  */
 final class ForeignReader {
 
-  /**
-   * The maximum number of checkpoint and savepoint directories that are examined for one job. This
-   * is many times more than a job can retain.
-   */
-  private static final int MAX_DIRECTORIES = 10_000;
-
-  private static final Pattern ID = Pattern.compile("(?:.*-)?([0-9]{1,18})");
-
   private final BlobStore store;
+  private final StoreReader reader;
   private final ForeignLocation place;
 
   ForeignReader(BlobStore store, ForeignLocation place) {
     this.store = store;
+    this.reader = new StoreReader(store);
     this.place = place;
-  }
-
-  /**
-   * A checkpoint and its location.
-   *
-   * @param directory the directory of its metadata, below the store's root
-   */
-  record Found(String directory, StoredMetadata metadata) {
-    /**
-     * Returns the directory against which the segment paths in the handles are resolved. The
-     * directory itself is relative to the store's root.
-     */
-    String handlesRoot() {
-      return metadata.savepoint().isEmpty()
-          ? directory.substring(0, directory.lastIndexOf("/checkpoints/"))
-          : directory;
-    }
   }
 
   /**
@@ -71,12 +41,12 @@ final class ForeignReader {
    *
    * @param older whether the user allows a checkpoint that is not the newest
    */
-  Found find(boolean older) throws IOException {
-    Found named = place.checkpoint().isEmpty() ? null : read(place.checkpoint());
+  FoundCheckpoint find(boolean older) throws IOException {
+    FoundCheckpoint named = place.checkpoint().isEmpty() ? null : read(place.checkpoint());
     if (named != null && (older || place.job().isEmpty())) {
       return whole(named);
     }
-    Found newest = newest();
+    FoundCheckpoint newest = newest(place.job());
     if (named == null) {
       if (newest == null) {
         throw notFound(place.job() + " has no checkpoint");
@@ -103,22 +73,20 @@ final class ForeignReader {
    * job of a name runs at a time, so a higher id means a later job. A backup has no checkpoints,
    * and its newest savepoint is taken instead.
    */
-  Found findByName(String name) throws IOException {
-    List<BlobInfo> jobs = new ArrayList<>(store.list("jobs"));
-    jobs.removeIf(job -> !job.directory() || !job.name().matches("[0-9]{1,18}"));
-    jobs.sort(Comparator.comparingLong(ForeignReader::id).reversed());
-    for (BlobInfo job : jobs) {
-      ForeignReader reader =
-          new ForeignReader(store, new ForeignLocation(place.root(), job.path(), ""));
-      Found any = reader.newestReadable();
+  FoundCheckpoint findByName(String name) throws IOException {
+    List<JobId> jobs = new ArrayList<>(reader.jobs());
+    Collections.reverse(jobs);
+    for (JobId id : jobs) {
+      String job = StorePaths.job(id);
+      FoundCheckpoint any = newestReadable(job);
       if (any == null || !any.metadata().spec().name().equals(name)) {
         continue;
       }
-      Found newest = reader.newest();
+      FoundCheckpoint newest = newest(job);
       if (newest == null && store.exists(StoreOwner.PATH)) {
         throw notFound(
             "%s has only savepoints, so output may be repeated; to accept that, restore %s"
-                .formatted(job.path(), any.directory()));
+                .formatted(job, any.directory()));
       }
       return whole(newest == null ? any : newest);
     }
@@ -130,11 +98,11 @@ final class ForeignReader {
    * Returns the job's newest metadata that is not damaged, or null if the job has no metadata. If
    * all of it is damaged, this method fails, because the job may be the one that is wanted.
    */
-  private @Nullable Found newestReadable() throws IOException {
+  private @Nullable FoundCheckpoint newestReadable(String job) throws IOException {
     ProblemException damage = null;
-    for (String directory : newestFirst()) {
+    for (StoreReader.Listed listed : reader.list(job)) {
       try {
-        Found found = readIfThere(directory);
+        FoundCheckpoint found = readIfThere(listed.directory());
         if (found != null) {
           return found;
         }
@@ -148,72 +116,35 @@ final class ForeignReader {
     return null;
   }
 
-  /**
-   * Returns the newest checkpoint whose output the sinks may have committed, or null if there is
-   * none.
-   */
-  private @Nullable Found newest() throws IOException {
-    for (String directory : newestFirst()) {
-      Found found = readIfThere(directory);
-      if (found != null
-          && found.metadata().mayBeCommitted(store.exists(StorePaths.metadata(directory)))) {
-        return found;
-      }
+  private @Nullable FoundCheckpoint newest(String job) throws IOException {
+    try {
+      return reader.restorePoint(job);
+    } catch (DamagedMetadataException e) {
+      throw damaged(e);
     }
-    return null;
   }
 
-  private List<String> newestFirst() throws IOException {
-    List<BlobInfo> all = new ArrayList<>(store.list(place.job() + "/checkpoints"));
-    all.addAll(store.list(place.job() + "/savepoints"));
-    if (all.size() > MAX_DIRECTORIES) {
-      throw ProblemException.of(
-          413,
-          "too-large",
-          place.job() + " has " + all.size() + " checkpoints; name the one to restore");
-    }
-    return all.stream()
-        .filter(info -> info.directory() && id(info) >= 0)
-        .sorted(Comparator.comparingLong(ForeignReader::id).reversed())
-        .map(BlobInfo::path)
-        .toList();
-  }
-
-  private static long id(BlobInfo directory) {
-    Matcher id = ID.matcher(directory.name());
-    return id.matches() ? Long.parseLong(id.group(1)) : -1;
-  }
-
-  private Found read(String directory) throws IOException {
-    Found found = readIfThere(directory);
+  private FoundCheckpoint read(String directory) throws IOException {
+    FoundCheckpoint found = readIfThere(directory);
     if (found == null) {
       throw notFound(directory + " has no " + StorePaths.metadata("").substring(1));
     }
     return found;
   }
 
-  private @Nullable Found readIfThere(String directory) throws IOException {
-    byte[] file = WholeFiles.read(store, StorePaths.metadata(directory));
-    if (file == null) {
-      file = WholeFiles.read(store, StorePaths.pending(directory));
-    }
-    if (file == null) { // A running cluster may have renamed the file between the two reads.
-      file = WholeFiles.read(store, StorePaths.metadata(directory));
-    }
-    if (file == null) {
-      return null;
-    }
+  private @Nullable FoundCheckpoint readIfThere(String directory) throws IOException {
     try {
-      return new Found(directory, MetadataCodec.decode(file));
-    } catch (IOException e) {
-      throw ProblemException.of(
-          422,
-          "damaged",
-          directory
-              + ": "
-              + e.getMessage()
-              + "; to restore an older checkpoint, name it and confirm with --older");
+      return reader.read(directory);
+    } catch (DamagedMetadataException e) {
+      throw damaged(e);
     }
+  }
+
+  private static ProblemException damaged(DamagedMetadataException e) {
+    return ProblemException.of(
+        422,
+        "damaged",
+        e.getMessage() + "; to restore an older checkpoint, name it and confirm with --older");
   }
 
   /**
@@ -221,13 +152,9 @@ final class ForeignReader {
    * the restore on the agents later. The content of the segments is verified only during the
    * restore.
    */
-  private Found whole(Found found) throws IOException {
-    TreeSet<SegmentPath> segments = new TreeSet<>();
-    for (SnapshotHandle handle : found.metadata().handles()) {
-      segments.addAll(handle.segments());
-    }
-    for (SegmentPath segment : segments) {
-      String path = found.handlesRoot() + "/" + segment.value();
+  private FoundCheckpoint whole(FoundCheckpoint found) throws IOException {
+    for (SegmentPath segment : found.segments()) {
+      String path = found.root() + "/" + segment.value();
       if (!store.exists(path)) {
         throw ProblemException.of(
             422, "damaged", path + " is missing, which " + found.directory() + " needs");

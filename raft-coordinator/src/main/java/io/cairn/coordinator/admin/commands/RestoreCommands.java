@@ -10,13 +10,13 @@ import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.leader.store.BlobOwnership;
 import io.cairn.coordinator.leader.store.ForeignStoreException;
-import io.cairn.coordinator.leader.store.JournalView;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.member.CounterFloors;
 import io.cairn.coordinator.state.model.ForeignCheckpoint;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.Library;
+import io.cairn.coordinator.store.FoundCheckpoint;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobStore;
@@ -104,8 +104,8 @@ public final class RestoreCommands {
     }
     try (BlobStore foreign = stores.open(place.root())) {
       new BlobOwnership(blobs).check(replica.state());
-      ForeignReader reader = new ForeignReader(JournalView.of(foreign), place);
-      ForeignReader.Found found =
+      ForeignReader reader = new ForeignReader(foreign, place);
+      FoundCheckpoint found =
           wish.job().isEmpty() ? reader.find(wish.older()) : reader.findByName(wish.job());
       JobSpec stored = found.metadata().spec();
       if (found.metadata().kind().isSavepoint()) {
@@ -144,13 +144,13 @@ public final class RestoreCommands {
     }
   }
 
-  private ForeignCheckpoint checkpoint(ForeignLocation place, ForeignReader.Found found)
+  private ForeignCheckpoint checkpoint(ForeignLocation place, FoundCheckpoint found)
       throws IOException {
     StoredMetadata metadata = found.metadata();
     long jobs = Math.max(metadata.floors().job(), metadata.job().value());
     return new ForeignCheckpoint(
         place.root().toString(),
-        found.handlesRoot(),
+        found.root(),
         metadata.clusterId(),
         metadata.job(),
         metadata.checkpoint(),

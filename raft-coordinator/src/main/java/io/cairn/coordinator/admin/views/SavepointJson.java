@@ -2,7 +2,6 @@ package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.Listing;
 import io.cairn.admin.answer.SavepointInfo;
-import io.cairn.coordinator.leader.store.StorePaths;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.CheckpointStatus;
@@ -10,6 +9,7 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.rules.NewerSavepoints;
 import io.cairn.coordinator.state.rules.restores.NameHistory;
+import io.cairn.coordinator.store.StorePaths;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -11,6 +11,7 @@ import io.cairn.coordinator.leader.plan.Move;
 import io.cairn.coordinator.leader.plan.Plan;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.GivenUp;
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
@@ -31,8 +32,9 @@ import java.util.Set;
 
 /**
  * Plans the start of {@linkplain Attempt attempts}. A waiting job gets a new attempt when five
- * conditions hold: its restart delay is over, none of its checkpoints is COMMITTING, no agent is in
- * doubt, no older attempt can still write to a sink without fencing, and there are enough slots.
+ * conditions hold: its restart delay is over, none of its checkpoints is COMMITTING, the store
+ * shows what it has given up, no agent is in doubt, no older attempt can still write to a sink
+ * without fencing, and there are enough slots.
  *
  * <p>An agent is in doubt if it is REGISTERED but this leader gets no messages from it. Waiting for
  * such an agent is worthwhile, because it may reconnect with its tasks' local state. The wait is
@@ -61,6 +63,7 @@ public final class AttemptDuties {
     boolean kept = (held || wanted) && plan.view().isKept(job);
     if (!(wanted || (held && kept))
         || isCommitting(job)
+        || awaitsMark(plan, job)
         || !plan.isDue(RestartPause.dueElapsedMillis(plan.view(), job))) {
       return;
     }
@@ -187,5 +190,18 @@ public final class AttemptDuties {
       }
     }
     return false;
+  }
+
+  /**
+   * The attempt rolls back the output of the checkpoints that the job has given up. If the cluster
+   * were lost afterwards, a restore from the store must not choose one of them.
+   */
+  private static boolean awaitsMark(Plan.Builder plan, JobState job) {
+    GivenUp due = GivenUp.byNextAttempt(job.checkpoints()).orElse(null);
+    if (due == null || due.equals(plan.memory().marked().get(job.id()))) {
+      return false;
+    }
+    plan.offer(new Action.Mark(ActionKey.of(ActionKey.Kind.MARK, job.id()), job.id(), due));
+    return true;
   }
 }

@@ -1,7 +1,6 @@
 package io.cairn.coordinator.leader.loop;
 
 import io.cairn.coordinator.leader.plan.LeaderMemory;
-import io.cairn.coordinator.leader.store.JobJournal;
 import io.cairn.coordinator.leader.store.StoreWork;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.value.CheckpointId;
@@ -10,6 +9,7 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.store.JobJournal;
 import io.cairn.process.Futures;
 import java.util.HashSet;
 import java.util.List;
@@ -132,9 +132,9 @@ final class JournalDuties {
       published.add(completed.id().value());
       complete &=
           completed.savepoint() != null
-              || memory.published().contains(new LeaderMemory.Cut(job.id(), completed.id()));
+              || memory.published().contains(new LeaderMemory.Checkpoint(job.id(), completed.id()));
     }
-    if (!one.appending && (!complete || needsEndRecorded(job))) {
+    if (!one.appending && !complete) {
       return;
     }
     one.busy = true;
@@ -153,23 +153,6 @@ final class JournalDuties {
                   }
                   mailbox.post(() -> one.busy = false);
                 });
-  }
-
-  /**
-   * A former leader may still write the metadata of a checkpoint that was aborted after its last
-   * ack. Its open segments may be whole, so only a journal keeps a restore from choosing it, until
-   * a newer one has completed.
-   */
-  private static boolean needsEndRecorded(JobState job) {
-    for (CheckpointState one : job.checkpoints().all().descendingValues()) {
-      if (job.status().isEnded() || one.id().compareTo(job.newestCompleted()) <= 0) {
-        break;
-      }
-      if (one.abort() != null && one.acks() == one.taskCount()) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private void drop(JobId job) {

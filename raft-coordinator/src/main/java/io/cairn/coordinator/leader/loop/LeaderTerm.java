@@ -8,7 +8,6 @@ import io.cairn.coordinator.leader.plan.LeaderView;
 import io.cairn.coordinator.leader.plan.Plan;
 import io.cairn.coordinator.leader.sickness.Examiner;
 import io.cairn.coordinator.leader.sickness.HealthBoard;
-import io.cairn.coordinator.leader.store.JobJournal;
 import io.cairn.coordinator.leader.store.RefusedDeletions;
 import io.cairn.coordinator.leader.store.StoreWork;
 import io.cairn.coordinator.protocol.CheckpointStatus;
@@ -19,6 +18,7 @@ import io.cairn.coordinator.state.event.HealthEvent;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Outcome;
+import io.cairn.coordinator.store.JobJournal;
 import io.cairn.process.Futures;
 import io.cairn.process.logging.LogFields;
 import java.util.List;
@@ -158,6 +158,8 @@ public final class LeaderTerm implements Action.Cases<CompletableFuture<List<Out
     memory = memory.succeeded(key);
     if (action instanceof Action.Publish publish) {
       memory = memory.publishedToo(publish.job(), publish.checkpoint());
+    } else if (action instanceof Action.Mark mark) {
+      memory = memory.markedToo(mark.job(), mark.ids());
     }
   }
 
@@ -172,6 +174,7 @@ public final class LeaderTerm implements Action.Cases<CompletableFuture<List<Out
       memory =
           memory
               .withoutOldFailures(now)
+              .withoutOldMarks(state)
               .keepPublished(
                   (jobId, id) -> {
                     JobState job = state.job(jobId);
@@ -250,6 +253,15 @@ public final class LeaderTerm implements Action.Cases<CompletableFuture<List<Out
                 entries.proposeLater(
                     new CheckpointEvent.FilesDeleted(
                         action.job(), action.segments(), action.checkpoints())));
+  }
+
+  @Override
+  public CompletableFuture<List<Outcome>> mark(Action.Mark action) {
+    ClusterState state = planned;
+    return oldLog
+        .before(state.existing(action.job()), List.of(action.ids().last()))
+        .thenCompose(current -> work.mark(state, action))
+        .thenApply(done -> List.of());
   }
 
   @Override

@@ -68,6 +68,7 @@ final class OldLogCheck {
         && (action instanceof Action.WritePending
             || action instanceof Action.Publish
             || action instanceof Action.Delete
+            || action instanceof Action.Mark
             || (action instanceof Action.Propose propose && propose.event() instanceof OfJob));
   }
 

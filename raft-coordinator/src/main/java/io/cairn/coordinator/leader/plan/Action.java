@@ -1,5 +1,6 @@
 package io.cairn.coordinator.leader.plan;
 
+import io.cairn.coordinator.protocol.GivenUp;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.Event;
@@ -50,6 +51,9 @@ public sealed interface Action {
     }
   }
 
+  /** Marks in the store what the job's next attempt will roll back. */
+  record Mark(ActionKey key, JobId job, GivenUp ids) implements Action {}
+
   /**
    * Transfers the leadership to another coordinator, because that coordinator may be able to reach
    * agents that this one cannot reach.
@@ -68,6 +72,8 @@ public sealed interface Action {
       return cases.publish(publish);
     } else if (this instanceof Delete delete) {
       return cases.delete(delete);
+    } else if (this instanceof Mark mark) {
+      return cases.mark(mark);
     }
     return cases.handOver((HandOver) this);
   }
@@ -92,6 +98,9 @@ public sealed interface Action {
 
     /** See {@link Delete}. */
     R delete(Delete action);
+
+    /** See {@link Mark}. */
+    R mark(Mark action);
 
     /** See {@link HandOver}. */
     R handOver(HandOver action);

@@ -27,6 +27,7 @@ public record ActionKey(Kind kind, String subject) {
     WRITE_PENDING,
     PUBLISH,
     DELETE,
+    MARK,
     TICK,
     HAND_OVER,
     EXCLUDE,

@@ -1,6 +1,9 @@
 package io.cairn.coordinator.leader.plan;
 
+import io.cairn.coordinator.protocol.GivenUp;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.value.JobId;
 import java.util.Map;
 import java.util.function.BiPredicate;
@@ -19,20 +22,27 @@ import org.pcollections.PSet;
  * @param published the completed checkpoints whose {@code _metadata} file is known to exist, or is
  *     not due because they are in a journal
  * @param graces for each job with a short interval, the files that are next to be deleted
+ * @param marked for each job that waits for its attempt, what the store shows as given up
  */
 public record LeaderMemory(
     PSet<ActionKey> underWay,
     PMap<ActionKey, Retry> failures,
-    PSet<Cut> published,
-    Map<JobId, ReadGrace> graces) {
+    PSet<Checkpoint> published,
+    Map<JobId, ReadGrace> graces,
+    PMap<JobId, GivenUp> marked) {
   private static final long FIRST_BACKOFF_MILLIS = 100;
   private static final int MAX_DOUBLINGS = 6;
 
   public static final LeaderMemory EMPTY =
-      new LeaderMemory(HashTreePSet.empty(), HashTreePMap.empty(), HashTreePSet.empty(), Map.of());
+      new LeaderMemory(
+          HashTreePSet.empty(),
+          HashTreePMap.empty(),
+          HashTreePSet.empty(),
+          Map.of(),
+          HashTreePMap.empty());
 
   /** A checkpoint of a job. */
-  public record Cut(JobId job, CheckpointId checkpoint) {}
+  public record Checkpoint(JobId job, CheckpointId checkpoint) {}
 
   /**
    * A failed action.
@@ -50,11 +60,11 @@ public record LeaderMemory(
   }
 
   public LeaderMemory begun(ActionKey key) {
-    return new LeaderMemory(underWay.plus(key), failures, published, graces);
+    return new LeaderMemory(underWay.plus(key), failures, published, graces, marked);
   }
 
   public LeaderMemory succeeded(ActionKey key) {
-    return new LeaderMemory(underWay.minus(key), failures.minus(key), published, graces);
+    return new LeaderMemory(underWay.minus(key), failures.minus(key), published, graces, marked);
   }
 
   /** Records a failure. The first retry comes after 100 ms, and the delay doubles up to 6.4 s. */
@@ -66,31 +76,50 @@ public record LeaderMemory(
         underWay.minus(key),
         failures.plus(key, new Retry(times, nowMillis + wait, why)),
         published,
-        graces);
+        graces,
+        marked);
   }
 
   /**
    * Begins the next {@link ReadGrace} of each job whose last one is over. Call it before a plan.
    */
   public LeaderMemory withGraces(LeaderView view) {
-    return new LeaderMemory(underWay, failures, published, ReadGrace.renewed(graces, view));
+    return new LeaderMemory(underWay, failures, published, ReadGrace.renewed(graces, view), marked);
   }
 
   public LeaderMemory publishedToo(JobId job, CheckpointId checkpoint) {
-    return new LeaderMemory(underWay, failures, published.plus(new Cut(job, checkpoint)), graces);
+    return new LeaderMemory(
+        underWay, failures, published.plus(new Checkpoint(job, checkpoint)), graces, marked);
+  }
+
+  /** Records that the store shows these checkpoints as given up. */
+  public LeaderMemory markedToo(JobId job, GivenUp ids) {
+    return new LeaderMemory(underWay, failures, published, graces, marked.plus(job, ids));
+  }
+
+  /** Forgets the marks of the jobs that run again, or have ended. */
+  public LeaderMemory withoutOldMarks(ClusterState state) {
+    PMap<JobId, GivenUp> kept = marked;
+    for (JobId id : marked.keySet()) {
+      JobState job = state.job(id);
+      if (job == null || job.status().hasLiveAttempt() || job.status().isEnded()) {
+        kept = kept.minus(id);
+      }
+    }
+    return new LeaderMemory(underWay, failures, published, graces, kept);
   }
 
   /**
    * Forgets the published checkpoints that are no longer retained, so that the set stays bounded.
    */
   public LeaderMemory keepPublished(BiPredicate<JobId, CheckpointId> retained) {
-    PSet<Cut> kept = published;
-    for (Cut cut : published) {
-      if (!retained.test(cut.job(), cut.checkpoint())) {
-        kept = kept.minus(cut);
+    PSet<Checkpoint> kept = published;
+    for (Checkpoint one : published) {
+      if (!retained.test(one.job(), one.checkpoint())) {
+        kept = kept.minus(one);
       }
     }
-    return new LeaderMemory(underWay, failures, kept, graces);
+    return new LeaderMemory(underWay, failures, kept, graces, marked);
   }
 
   /**
@@ -104,6 +133,6 @@ public record LeaderMemory(
         kept = kept.minus(failure.getKey());
       }
     }
-    return new LeaderMemory(underWay, kept, published, graces);
+    return new LeaderMemory(underWay, kept, published, graces, marked);
   }
 }

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.leader.store;
 
 import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.store.WholeFiles;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.StoreOwner;
 import java.io.IOException;

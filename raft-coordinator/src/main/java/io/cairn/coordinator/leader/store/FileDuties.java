@@ -46,7 +46,7 @@ public final class FileDuties {
     }
     for (int i = completed.size() - 1; i >= 0; i--) {
       CheckpointId id = completed.get(i).id();
-      boolean known = plan.memory().published().contains(new LeaderMemory.Cut(job.id(), id));
+      boolean known = plan.memory().published().contains(new LeaderMemory.Checkpoint(job.id(), id));
       ActionKey key = ActionKey.of(ActionKey.Kind.PUBLISH, job.id(), id);
       if (!known && plan.offer(new Action.Publish(key, job.id(), id))) {
         return;

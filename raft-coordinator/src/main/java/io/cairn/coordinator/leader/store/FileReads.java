@@ -1,5 +1,6 @@
 package io.cairn.coordinator.leader.store;
 
+import io.cairn.coordinator.store.SegmentCheck;
 import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.StoreTrouble;

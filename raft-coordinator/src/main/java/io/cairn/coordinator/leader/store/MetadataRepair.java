@@ -4,6 +4,9 @@ import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.store.MetadataFiles;
+import io.cairn.coordinator.store.StorePaths;
+import io.cairn.coordinator.store.StoreReader;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.StoreTrouble;
 import java.io.IOException;
@@ -83,14 +86,9 @@ final class MetadataRepair {
    */
   private String defect(String directory, CheckpointState checkpoint) throws IOException {
     String path = StorePaths.metadata(directory);
-    // The pending file is looked for first, so that a rename between the two calls hides nothing.
-    BlobStore view = JournalView.ofOwn(store);
-    boolean unpublished = view.exists(StorePaths.pending(directory));
     try {
       if (!store.exists(path)) {
-        return unpublished || (view instanceof JournalView && view.exists(path))
-            ? ""
-            : FileReads.missing(path);
+        return StoreReader.isGone(store, directory) ? FileReads.missing(path) : "";
       }
       return files.matches(path, checkpoint.metadata()) ? "" : FileReads.damaged(path);
     } catch (IOException e) {

@@ -2,10 +2,13 @@ package io.cairn.coordinator.leader.store;
 
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.store.SnapshotNeeds;
+import io.cairn.coordinator.store.StorePaths;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.StoreTrouble;
 import java.io.IOException;
@@ -42,6 +45,9 @@ final class MissingFiles {
 
   /** For each file that was read in vain, why it is of no use. */
   private Map<String, String> defects = Map.of();
+
+  /** The open segments that are shorter than a checkpoint needs. */
+  private final Set<String> cutOff = new HashSet<>();
 
   MissingFiles(BlobStore store, Random random) {
     this.store = store;
@@ -109,7 +115,27 @@ final class MissingFiles {
     // A defect that the state lacks is kept too, because its event may have been lost.
     known.putAll(defects);
     known.keySet().retainAll(there);
-    defects = reads.round(there, known);
+    Map<String, String> found = reads.round(there, known);
+    findCutOff(before);
+    cutOff.retainAll(there);
+    cutOff.forEach(path -> found.putIfAbsent(path, FileReads.damaged(path)));
+    defects = found;
+  }
+
+  /** The state is older than these reads, so all that it needs had been synced before them. */
+  private void findCutOff(ClusterState before) {
+    for (JobState job : before.jobs().values()) {
+      String directory = StorePaths.job(job.id());
+      List<SnapshotHandle> handles = new ArrayList<>();
+      job.checkpoints().retained().forEach(one -> handles.addAll(one.tasks().handles()));
+      try {
+        Set<String> found = SnapshotNeeds.cutOff(store, directory, handles);
+        cutOff.removeIf(path -> path.startsWith(directory + "/"));
+        cutOff.addAll(found);
+      } catch (IOException e) {
+        log.warn("the open segments of {} cannot be measured now: {}", job.id(), e.toString());
+      }
+    }
   }
 
   /**

@@ -1,10 +1,9 @@
 package io.cairn.coordinator.leader.store;
 
-import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.codec.StoredMetadata;
 import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.GivenUp;
 import io.cairn.coordinator.protocol.snapshot.Ack;
-import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
 import io.cairn.coordinator.protocol.value.CheckpointId;
@@ -19,19 +18,20 @@ import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.SavepointName;
 import io.cairn.coordinator.state.rules.oldlog.AdoptionRules;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.storage.blob.BlobInfo;
+import io.cairn.coordinator.store.DamagedMetadataException;
+import io.cairn.coordinator.store.FoundCheckpoint;
+import io.cairn.coordinator.store.StorePaths;
+import io.cairn.coordinator.store.StoreReader;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.StoreOwner;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,31 +39,22 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Metadata is written only after the log has all acks, and is published only after the log has
  * completed the checkpoint. A file that is ahead of a state which was read <em>after</em> it thus
- * proves that the log has lost entries. This class is thread-safe, and its methods block.
+ * proves that the log has lost entries. An instance serves one search, and its methods block.
  */
 public final class NewerCheckpoints {
 
-  private static final Pattern ID = Pattern.compile("(?:.*-)?([1-9][0-9]{0,17})");
+  /** A directory with a higher number is not that of a job. */
+  private static final long MAX_JOB = 999_999_999_999L;
 
   /** A job adopts savepoints up to so much metadata, because all must fit into one log entry. */
   private static final long MAX_METADATA_BYTES = 4 << 20;
 
   private final BlobStore store;
+  private final StoreReader reader;
   private final Supplier<ClusterState> state;
 
   /** The directory of a checkpoint or a savepoint. */
   private record Directory(JobId job, CheckpointId id, String path) {}
-
-  private record Found(StoredMetadata metadata, MetadataStamp stamp, boolean published) {}
-
-  /** Published metadata cannot be decoded. */
-  private static final class UnreadableException extends IOException {
-    private static final long serialVersionUID = 1;
-
-    UnreadableException(Directory directory, IOException cause) {
-      super(directory.path() + ": " + cause.getMessage(), cause);
-    }
-  }
 
   /**
    * Creates a search.
@@ -72,7 +63,8 @@ public final class NewerCheckpoints {
    *     afterwards
    */
   public NewerCheckpoints(BlobStore store, Supplier<ClusterState> state) {
-    this.store = JournalView.ofOwn(store);
+    this.store = store;
+    this.reader = new StoreReader(store);
     this.state = state;
   }
 
@@ -96,24 +88,36 @@ public final class NewerCheckpoints {
                 .formatted(directory.id(), job));
       }
     }
-    // A journal says that these ids have ended, so they must not be given out again.
-    long last = store instanceof JournalView view ? view.journals(StorePaths.job(job)).last() : 0;
+    // A journal or a mark says that these ids have ended, so they must not be given out again.
+    long last = reader.lastKnownId(StorePaths.job(job));
+    List<GivenUp> givenUp = reader.givenUp(StorePaths.job(job));
     JobState known = state.get().job(job);
-    return known != null && last > known.lastCheckpoint().value()
-        ? Optional.of(
-            "the store knows checkpoint %d of %s, which the log lacks".formatted(last, job))
-        : Optional.empty();
+    if (known == null) {
+      return Optional.empty();
+    }
+    if (last > known.lastCheckpoint().value()) {
+      return Optional.of(
+          "the store knows checkpoint %d of %s, which the log lacks".formatted(last, job));
+    }
+    return Stream.concat(known.checkpoints().retained().stream(), known.unfinished().stream())
+        .filter(alive -> givenUp.stream().anyMatch(ids -> ids.covers(alive.id())))
+        .findFirst()
+        .map(
+            alive ->
+                "the store shows that checkpoint %s of %s was given up, which the log lacks"
+                    .formatted(alive.id(), job));
   }
 
   private boolean holdsEvidence(Directory directory) throws IOException {
     // A pending file that the log expects is not read, because its writer may have died in it.
-    if (!isAhead(directory, false) && !store.exists(StorePaths.metadata(directory.path()))) {
+    if (!isAhead(directory, false)
+        && reader.status(directory.path()) != StoreReader.Status.COMPLETED) {
       return false;
     }
     try {
-      Found found = read(directory);
-      return found != null && isAhead(directory, found.published());
-    } catch (UnreadableException e) {
+      FoundCheckpoint found = read(directory);
+      return found != null && isAhead(directory, found.completed());
+    } catch (DamagedMetadataException e) {
       // The directory of an unknown job may be another cluster's, or a copy that is under way.
       return state.get().job(directory.job()) != null && isAhead(directory, true);
     }
@@ -155,10 +159,8 @@ public final class NewerCheckpoints {
     List<DeletedCheckpoint> deleted = new ArrayList<>();
     for (JobState job : state.get().jobs().values()) {
       for (CheckpointState checkpoint : job.completed()) {
-        String directory = StorePaths.checkpoint(job.id(), checkpoint);
-        // The pending file is checked first, because a former leader may be renaming it.
-        if (!store.exists(StorePaths.pending(directory))
-            && !store.exists(StorePaths.metadata(directory))) {
+        if (reader.status(StorePaths.checkpoint(job.id(), checkpoint))
+            == StoreReader.Status.ABSENT) {
           deleted.add(new DeletedCheckpoint(job.id(), checkpoint.id()));
         }
       }
@@ -182,16 +184,15 @@ public final class NewerCheckpoints {
     boolean hasNewest = false;
     long bytes = 0;
     for (Directory directory : newestFirst(job)) {
-      Found found =
+      FoundCheckpoint found =
           hasNewest && !directory.path().contains("/savepoints/") ? null : read(directory);
-      if (found == null
-          || (!found.published() && (wasAborted(directory) || wasDeleted(directory, found)))) {
+      if (found == null || (!found.completed() && (wasAborted(directory) || wasDeleted(found)))) {
         continue;
       }
       // Sinks may commit before the metadata is published, so a pending file counts too.
-      boolean newest = !hasNewest && found.metadata().mayBeCommitted(found.published());
+      boolean newest = !hasNewest && reader.mayBeCommitted(found);
       bytes += found.stamp().length();
-      if (newest || (found.published() && bytes <= MAX_METADATA_BYTES)) {
+      if (newest || (found.completed() && bytes <= MAX_METADATA_BYTES)) {
         adopted.add(adopted(found));
       }
       hasNewest |= newest;
@@ -211,20 +212,21 @@ public final class NewerCheckpoints {
    * leader has then written the pending file after the checkpoint was deleted. If only some are
    * gone, the checkpoint is damaged, and to skip it would repeat output unnoticed.
    */
-  private boolean wasDeleted(Directory directory, Found found) throws IOException {
-    StoredMetadata stored = found.metadata();
-    String root = stored.savepoint().isEmpty() ? StorePaths.job(stored.job()) : directory.path();
+  private boolean wasDeleted(FoundCheckpoint found) throws IOException {
     List<SegmentPath> segments =
-        stored.handles().stream().flatMap(handle -> handle.segment().stream()).distinct().toList();
+        found.metadata().handles().stream()
+            .flatMap(handle -> handle.segment().stream())
+            .distinct()
+            .toList();
     for (SegmentPath segment : segments) {
-      if (store.exists(root + "/" + segment.value())) {
+      if (store.exists(found.root() + "/" + segment.value())) {
         return false;
       }
     }
     return !segments.isEmpty();
   }
 
-  private static AdoptedCheckpoint adopted(Found found) {
+  private AdoptedCheckpoint adopted(FoundCheckpoint found) throws IOException {
     StoredMetadata stored = found.metadata();
     List<Ack> acks = new ArrayList<>();
     stored.handles().forEach(handle -> acks.add(new Ack(acks.size(), handle, SnapshotStats.NONE)));
@@ -236,7 +238,7 @@ public final class NewerCheckpoints {
         stored.requestedWallMillis(),
         new CounterFloors(stored.floors().job(), stored.floors().incarnation()),
         found.stamp(),
-        stored.servesRestarts());
+        stored.servesRestarts() && reader.mayBeCommitted(found));
   }
 
   /** Returns the jobs that may have taken checkpoints after the end of the log. */
@@ -253,46 +255,28 @@ public final class NewerCheckpoints {
         jobs.add(job.id());
       }
     }
-    for (BlobInfo each : store.list("jobs")) {
-      if (each.directory()
-          && each.name().matches("[1-9][0-9]{0,11}")
-          && AdoptionRules.isUnallocated(now, new JobId(Long.parseLong(each.name())))) {
-        jobs.add(new JobId(Long.parseLong(each.name())));
+    for (JobId each : reader.jobs()) {
+      if (each.value() <= MAX_JOB && AdoptionRules.isUnallocated(now, each)) {
+        jobs.add(each);
       }
     }
     return jobs;
   }
 
   private List<Directory> newestFirst(JobId job) throws IOException {
-    List<Directory> all = new ArrayList<>();
-    for (String kind : List.of("/checkpoints", "/savepoints")) {
-      for (BlobInfo each : store.list(StorePaths.job(job) + kind)) {
-        Matcher id = ID.matcher(each.name());
-        if (each.directory() && id.matches()) {
-          all.add(new Directory(job, new CheckpointId(Long.parseLong(id.group(1))), each.path()));
-        }
-      }
-    }
-    all.sort(Comparator.comparing(Directory::id).reversed());
-    return all;
+    return reader.list(StorePaths.job(job)).stream()
+        .filter(each -> each.id() > 0)
+        .map(each -> new Directory(job, new CheckpointId(each.id()), each.directory()))
+        .toList();
   }
 
   /** Returns the metadata that a leader of this cluster has written there, or else null. */
-  private @Nullable Found read(Directory directory) throws IOException {
-    byte[] published = WholeFiles.read(store, StorePaths.metadata(directory.path()));
-    byte[] file =
-        published == null
-            ? WholeFiles.read(store, StorePaths.pending(directory.path()))
-            : published;
-    if (file == null || (published == null && !MetadataCodec.endsWithItsChecksum(file))) {
-      return null; // The writer has not finished, so the checkpoint has not completed.
+  private @Nullable FoundCheckpoint read(Directory directory) throws IOException {
+    FoundCheckpoint found = reader.read(directory.path());
+    if (found == null) {
+      return null;
     }
-    StoredMetadata stored;
-    try {
-      stored = MetadataCodec.decode(file);
-    } catch (IOException e) {
-      throw new UnreadableException(directory, e);
-    }
+    StoredMetadata stored = found.metadata();
     String place =
         stored.savepoint().isEmpty()
             ? "checkpoints/" + stored.checkpoint().value()
@@ -300,7 +284,7 @@ public final class NewerCheckpoints {
     boolean own =
         stored.clusterId().equals(state.get().clusterId())
             && directory.path().equals(StorePaths.job(stored.job()) + "/" + place)
-            && !store.exists(directory.path() + "/_imported");
-    return own ? new Found(stored, MetadataCodec.stampOf(file), published != null) : null;
+            && !reader.isImported(directory.path());
+    return own ? found : null;
   }
 }

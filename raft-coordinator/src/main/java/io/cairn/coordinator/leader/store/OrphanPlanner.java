@@ -11,6 +11,7 @@ import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.store.StorePaths;
 import io.cairn.storage.blob.BlobInfo;
 import java.util.ArrayList;
 import java.util.HashSet;

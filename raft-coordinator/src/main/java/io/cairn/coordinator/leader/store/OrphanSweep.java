@@ -9,6 +9,7 @@ import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.rules.oldlog.OldLogRules;
+import io.cairn.coordinator.store.MetadataFiles;
 import io.cairn.process.Daemons;
 import io.cairn.process.Futures;
 import io.cairn.process.Repeated;
@@ -209,7 +210,7 @@ public final class OrphanSweep implements AutoCloseable {
   }
 
   private OrphanPlan planOf(StoreListing listing, ClusterState after) throws IOException {
-    OrphanPlan plan = OrphanPlanner.plan(listing, after);
+    OrphanPlan plan = OrphanPlanner.plan(listing, after).plus(OutdatedMarks.plan(store, after));
     return after.members().format() < SinceLevel.LIBRARIES
         ? plan
         : plan.plus(UnusedLibraries.plan(store, after));
@@ -235,7 +236,7 @@ public final class OrphanSweep implements AutoCloseable {
       if (deleted.isEmpty()) {
         ownership.check(readState());
       }
-      if (orphan.why() == OrphanPlan.Why.DEAD_METADATA) {
+      if (orphan.why() == OrphanPlan.Why.DEAD_METADATA && orphan.path().contains("/checkpoints/")) {
         files.deleteCheckpoint(orphan.path());
       } else {
         files.deleteAll(List.of(orphan.path()));

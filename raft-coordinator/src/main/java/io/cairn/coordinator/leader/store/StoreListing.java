@@ -1,10 +1,11 @@
 package io.cairn.coordinator.leader.store;
 
-import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
-import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.store.FoundCheckpoint;
+import io.cairn.coordinator.store.StorePaths;
+import io.cairn.coordinator.store.StoreReader;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
@@ -35,8 +36,8 @@ record StoreListing(List<JobFolder> jobs) {
    * @param segments the files in {@code segments}
    * @param checkpoints the directories in {@code checkpoints}, each with the total size of its
    *     files
-   * @param referred the segments that each readable metadata file refers to; files that still have
-   *     their temporary name are not read
+   * @param referred the segments that each readable metadata file refers to; pending files do not
+   *     count
    * @param unreadable the metadata files that cannot be read or decoded, and might refer to any
    *     segment
    */
@@ -68,9 +69,10 @@ record StoreListing(List<JobFolder> jobs) {
    */
   static StoreListing read(BlobStore store) throws IOException {
     List<JobFolder> jobs = new ArrayList<>();
+    StoreReader reader = new StoreReader(store);
     for (BlobInfo job : store.list(JOBS)) {
       if (job.directory()) {
-        jobs.add(readJob(store, job));
+        jobs.add(readJob(reader, job));
       }
     }
     return new StoreListing(jobs);
@@ -93,16 +95,17 @@ record StoreListing(List<JobFolder> jobs) {
     return new StoreListing(jobs);
   }
 
-  private static JobFolder readJob(BlobStore store, BlobInfo job) throws IOException {
+  private static JobFolder readJob(StoreReader reader, BlobInfo job) throws IOException {
+    BlobStore store = reader.store();
     List<BlobInfo> checkpoints = new ArrayList<>();
     List<Reference> referred = new ArrayList<>();
     List<String> unreadable = new ArrayList<>();
     for (BlobInfo entry : store.list(job.path() + "/checkpoints")) {
       checkpoints.add(new BlobInfo(entry.path(), bytesIn(store, entry), entry.directory()));
-      note(store, entry, referred, unreadable);
+      note(reader, entry, referred, unreadable);
     }
     for (BlobInfo entry : store.list(job.path() + "/savepoints")) {
-      note(store, entry, referred, unreadable);
+      note(reader, entry, referred, unreadable);
     }
     return new JobFolder(
         job.name(), store.list(job.path() + "/segments"), checkpoints, referred, unreadable);
@@ -119,24 +122,19 @@ record StoreListing(List<JobFolder> jobs) {
   }
 
   private static void note(
-      BlobStore store, BlobInfo entry, List<Reference> referred, List<String> unreadable) {
+      StoreReader reader, BlobInfo entry, List<Reference> referred, List<String> unreadable) {
     if (!entry.directory()) {
       return;
     }
     String path = StorePaths.metadata(entry.path());
     try {
-      byte[] file = WholeFiles.read(store, path);
-      if (file == null) {
-        return; // the checkpoint is unpublished or already deleted, so it cannot be restored
+      FoundCheckpoint found = reader.read(entry.path());
+      if (found != null && found.completed()) { // The state knows what a pending one needs.
+        Set<String> segments = new TreeSet<>();
+        found.segments().forEach(segment -> segments.add(segment.value()));
+        referred.add(new Reference(entry.path(), segments));
       }
-      Set<String> segments = new TreeSet<>();
-      for (SnapshotHandle handle : MetadataCodec.decode(file).handles()) {
-        for (SegmentPath segment : handle.segments()) {
-          segments.add(segment.value());
-        }
-      }
-      referred.add(new Reference(entry.path(), segments));
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException e) {
       unreadable.add(path);
     }
   }

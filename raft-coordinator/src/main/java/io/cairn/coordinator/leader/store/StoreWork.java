@@ -3,6 +3,7 @@ package io.cairn.coordinator.leader.store;
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.leader.plan.Action;
+import io.cairn.coordinator.protocol.GivenUp;
 import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.protocol.value.CheckpointId;
@@ -11,6 +12,10 @@ import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.store.JobJournal;
+import io.cairn.coordinator.store.MetadataFiles;
+import io.cairn.coordinator.store.StorePaths;
+import io.cairn.coordinator.store.StoreReader;
 import io.cairn.process.Futures;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.storage.blob.AppendingStore;
@@ -57,7 +62,7 @@ public final class StoreWork implements AutoCloseable {
 
   /** Returns a job's journal for one term. It has no file until the first append. */
   public JobJournal newJournal(JobId job, Term term) {
-    return new JobJournal(store, job, term, nanoClock);
+    return new JobJournal(store, job, term.value(), nanoClock);
   }
 
   /**
@@ -190,9 +195,7 @@ public final class StoreWork implements AutoCloseable {
       return built;
     }
     try {
-      byte[] stored =
-          WholeFiles.read(
-              JournalView.of(store), StorePaths.pending(directory(state, job, checkpoint)));
+      byte[] stored = new StoreReader(store).bytes(directory(state, job, checkpoint));
       return stored == null ? built : stored;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -201,7 +204,7 @@ public final class StoreWork implements AutoCloseable {
 
   /**
    * Deletes files that no checkpoint needs any more. The metadata files are deleted before the
-   * files with snapshot data.
+   * files with snapshot data. What the job has given up is marked before that.
    */
   public CompletableFuture<Boolean> delete(
       ClusterState state, Action.Delete what, @Nullable JobJournal journal) {
@@ -210,31 +213,63 @@ public final class StoreWork implements AutoCloseable {
         () -> {
           ownership.check(state);
           JobState job = state.existing(what.job());
-          // A subsumed checkpoint does no harm while it is whole, so it can wait for the next
-          // record.
-          if (journal != null
-              && (!what.segments().isEmpty()
-                  || what.checkpoints().stream()
-                      .anyMatch(id -> !job.existing(id).wasCompleted()))) {
-            journal.recordEnded(job);
+          try {
+            mark(job);
+          } catch (IOException e) {
+            // A full store may take the marks only after the deletion.
+            deleteFiles(state, what, journal);
+            mark(job);
+            return true;
           }
-          for (CheckpointId checkpoint : what.checkpoints()) {
-            if (journal != null
-                && journal.isOnlyHere(checkpoint)
-                && job.existing(checkpoint).wasCompleted()) {
-              journal.forget(checkpoint);
-              continue;
-            }
-            files.deleteCheckpoint(directory(state, what.job(), checkpoint));
-            Failpoint.DURING_DELETION.reached();
-          }
-          List<String> paths = new ArrayList<>();
-          for (SegmentPath segment : what.segments()) {
-            paths.add(StorePaths.segment(what.job(), segment));
-          }
-          files.deleteAll(paths);
+          deleteFiles(state, what, journal);
           return true;
         });
+  }
+
+  /** Marks what a job's next attempt will roll back. */
+  public CompletableFuture<Boolean> mark(ClusterState state, Action.Mark what) {
+    return Futures.call(
+        threads.deciding(),
+        () -> {
+          ownership.check(state);
+          files.mark(StorePaths.job(what.job()), what.ids());
+          return true;
+        });
+  }
+
+  /** A job that has ended has no next attempt, and is to leave nothing behind. */
+  private void mark(JobState job) throws IOException {
+    if (!job.status().isEnded()) {
+      for (GivenUp ids : GivenUp.of(job.checkpoints())) {
+        files.mark(StorePaths.job(job.id()), ids);
+      }
+    }
+  }
+
+  private void deleteFiles(ClusterState state, Action.Delete what, @Nullable JobJournal journal)
+      throws IOException {
+    JobState job = state.existing(what.job());
+    // A subsumed checkpoint does no harm while it is whole, so it can wait for the next record.
+    if (journal != null
+        && (!what.segments().isEmpty()
+            || what.checkpoints().stream().anyMatch(id -> !job.existing(id).wasCompleted()))) {
+      journal.recordEnded(job);
+    }
+    for (CheckpointId checkpoint : what.checkpoints()) {
+      if (journal != null
+          && journal.isOnlyHere(checkpoint)
+          && job.existing(checkpoint).wasCompleted()) {
+        journal.forget(checkpoint);
+        continue;
+      }
+      files.deleteCheckpoint(directory(state, what.job(), checkpoint));
+      Failpoint.DURING_DELETION.reached();
+    }
+    List<String> paths = new ArrayList<>();
+    for (SegmentPath segment : what.segments()) {
+      paths.add(StorePaths.segment(what.job(), segment));
+    }
+    files.deleteAll(paths);
   }
 
   /**

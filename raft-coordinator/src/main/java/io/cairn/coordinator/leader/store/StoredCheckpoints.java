@@ -3,8 +3,8 @@ package io.cairn.coordinator.leader.store;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
-import io.cairn.storage.blob.AppendingStore;
-import io.cairn.storage.blob.BlobInfo;
+import io.cairn.coordinator.store.StorePaths;
+import io.cairn.coordinator.store.StoreReader;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
 import java.util.List;
@@ -47,11 +47,6 @@ final class StoredCheckpoints {
    * read.
    */
   private static boolean hasNewest(BlobStore store, JobState job) throws IOException {
-    return isListed(store, job)
-        || (AppendingStore.mayAppend(store) && isListed(JournalView.of(store), job));
-  }
-
-  private static boolean isListed(BlobStore store, JobState job) throws IOException {
     List<CheckpointState> completed = job.completed();
     CheckpointState newest = completed.get(completed.size() - 1);
     if (store.exists(StorePaths.checkpoint(job.id(), newest))) {
@@ -60,11 +55,8 @@ final class StoredCheckpoints {
     // A deleted savepoint has no successor, so the job's newest other checkpoint stands in for it.
     long least =
         job.newestCompleted().isNone() ? newest.id().value() : job.newestCompleted().value();
-    for (BlobInfo found : store.list(StorePaths.job(job.id()) + "/checkpoints")) {
-      if (found.name().matches("[0-9]{1,18}") && Long.parseLong(found.name()) >= least) {
-        return true;
-      }
-    }
-    return false;
+    return new StoreReader(store)
+        .list(StorePaths.job(job.id())).stream()
+            .anyMatch(found -> !found.savepoint() && found.id() >= least);
   }
 }

@@ -1,20 +1,20 @@
 package io.cairn.coordinator.leader.store;
 
-import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.leader.store.OrphanPlan.Kept;
 import io.cairn.coordinator.leader.store.OrphanPlan.Orphan;
 import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.Library;
 import io.cairn.coordinator.state.model.LibraryUse;
-import io.cairn.storage.blob.BlobInfo;
+import io.cairn.coordinator.state.value.JobId;
+import io.cairn.coordinator.store.FoundCheckpoint;
+import io.cairn.coordinator.store.StorePaths;
+import io.cairn.coordinator.store.StoreReader;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,40 +78,27 @@ final class UnusedLibraries {
   }
 
   private void readOtherJobs(ClusterState state) throws IOException {
-    Set<String> known = new HashSet<>();
-    for (JobState job : state.jobs().values()) {
-      known.add(StorePaths.job(job.id()));
-    }
-    for (BlobInfo job : store.list("jobs")) {
-      if (job.directory() && !known.contains(job.path())) {
-        readAll(job.path() + "/checkpoints");
-        readAll(job.path() + "/savepoints");
+    StoreReader reader = new StoreReader(store);
+    for (JobId job : reader.jobs()) {
+      if (state.job(job) == null) {
+        readJob(reader, StorePaths.job(job));
       }
     }
   }
 
-  private void readAll(String directory) throws IOException {
-    for (BlobInfo checkpoint : store.list(directory)) {
-      if (checkpoint.directory()) {
-        // A restore accepts pending metadata too. The pending file is read first, so that a rename
-        // between the two reads hides nothing.
-        read(StorePaths.pending(checkpoint.path()));
-        read(StorePaths.metadata(checkpoint.path()));
-      }
-    }
-  }
-
-  private void read(String path) {
+  private void readJob(StoreReader reader, String job) {
+    String reading = job;
     try {
-      byte[] file = WholeFiles.read(store, path);
-      if (file != null) {
-        MetadataCodec.decode(file)
-            .spec()
-            .libraries()
-            .forEach(library -> namedBy.putIfAbsent(library.path(), path));
+      for (StoreReader.Listed listed : reader.list(job)) {
+        reading = StorePaths.metadata(listed.directory());
+        FoundCheckpoint found = reader.read(listed.directory());
+        for (Library library :
+            found == null ? List.<Library>of() : found.metadata().spec().libraries()) {
+          namedBy.putIfAbsent(library.path(), reading);
+        }
       }
-    } catch (IOException | RuntimeException e) {
-      unreadable = path;
+    } catch (IOException e) {
+      unreadable = reading;
     }
   }
 }

@@ -146,6 +146,19 @@ class ForeignReaderTest {
   }
 
   @Test
+  void aPendingFileThatIsTornWasNeverCommitted() throws IOException {
+    put("jobs/1/checkpoints/3/_metadata.pending", new byte[100]);
+    assertEquals(2, find(ROOT + "/jobs/1", false));
+  }
+
+  @Test
+  void aCheckpointThatWasGivenUpIsNotRestored() throws IOException {
+    put("jobs/1/given-up/2-2", new byte[0]); // The stored form of format level 16.
+    assertEquals(1, find(ROOT + "/jobs/1", false));
+    assertEquals(404, refusal(ROOT + "/jobs/1/checkpoints/2").status());
+  }
+
+  @Test
   void damageOfTheNewestIsSaidAndNotPassedOver() throws IOException {
     store.delete("jobs/1/checkpoints/2/_metadata");
     put("jobs/1/checkpoints/2/_metadata", new byte[100]);

@@ -12,13 +12,12 @@ import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.AbortReason;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.value.CheckpointId;
-import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.setting.Setting;
-import io.cairn.storage.blob.BlobInfo;
-import io.cairn.storage.blob.BlobStore;
+import io.cairn.coordinator.store.JobJournal;
+import io.cairn.coordinator.store.StoreReader;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -42,7 +41,7 @@ class JobJournalTest {
 
   private JobJournal journal(long term) {
     store.allowAppends();
-    return new JobJournal(store, Scenario.JOB, new Term(term), () -> nanos);
+    return new JobJournal(store, Scenario.JOB, term, () -> nanos);
   }
 
   private long pending(JobJournal journal) throws IOException {
@@ -67,12 +66,12 @@ class JobJournalTest {
 
   /** Returns the ids that a reader sees, each with a question mark if it is pending. */
   private List<String> seen() throws IOException {
-    BlobStore view = JournalView.of(store);
+    StoreReader reader = new StoreReader(store);
     List<String> seen = new ArrayList<>();
-    for (BlobInfo directory : view.list("jobs/1/checkpoints")) {
-      String file = view.list(directory.path()).get(0).path();
-      assertArrayEquals(new byte[] {Byte.parseByte(directory.name())}, WholeFiles.read(view, file));
-      seen.add(directory.name() + (file.endsWith(".pending") ? "?" : ""));
+    for (StoreReader.Listed one : reader.list("jobs/1")) {
+      assertArrayEquals(new byte[] {(byte) one.id()}, reader.bytes(one.directory()));
+      boolean completed = reader.status(one.directory()) == StoreReader.Status.COMPLETED;
+      seen.add(0, one.id() + (completed ? "" : "?"));
     }
     return seen;
   }
@@ -151,6 +150,29 @@ class JobJournalTest {
     whole[4_096 + 20] ^= 1;
     store.overwrite(path, whole);
     assertTrue(assertThrows(IOException.class, this::seen).getMessage().contains(path));
+  }
+
+  @Test
+  void aDamagedJournalDoesNoHarmOnceItHasBeenReplaced() throws IOException {
+    s.complete(pending(first));
+    String old = store.paths().get(0);
+    nanos += TimeUnit.HOURS.toNanos(1);
+    s.complete(pending(first));
+    store.overwrite(old, new byte[100]);
+
+    assertEquals(List.of("1", "2?"), seen());
+    first.keepUp(s.job(), true);
+    assertFalse(store.exists(old));
+  }
+
+  @Test
+  void aDamagedJournalThatAloneHasTheNewestMetadataIsNotPassedOver() throws IOException {
+    s.complete(pending(first));
+    String old = store.paths().get(0);
+    journal(2).recordEnded(s.job());
+    store.overwrite(old, new byte[100]);
+
+    assertTrue(assertThrows(IOException.class, this::seen).getMessage().contains(old));
   }
 
   @Test

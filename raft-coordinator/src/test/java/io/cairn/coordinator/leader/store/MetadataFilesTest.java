@@ -2,6 +2,9 @@ package io.cairn.coordinator.leader.store;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
+import io.cairn.coordinator.store.MetadataFiles;
+import io.cairn.coordinator.store.StorePaths;
+import io.cairn.coordinator.store.WholeFiles;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.IOException;

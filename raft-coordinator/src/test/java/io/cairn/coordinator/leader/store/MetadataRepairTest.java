@@ -13,6 +13,7 @@ import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.store.WholeFiles;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

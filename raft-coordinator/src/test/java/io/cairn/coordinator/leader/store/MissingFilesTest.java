@@ -14,6 +14,8 @@ import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.setting.Setting;
+import io.cairn.coordinator.store.SegmentCheck;
+import io.cairn.coordinator.store.StorePaths;
 import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.InMemoryBlobStore;

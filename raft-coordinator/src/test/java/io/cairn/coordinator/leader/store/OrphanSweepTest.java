@@ -20,6 +20,7 @@ import io.cairn.coordinator.replication.InMemoryReplicatedState;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.event.MemberEvent;
+import io.cairn.coordinator.store.StorePaths;
 import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.IOException;

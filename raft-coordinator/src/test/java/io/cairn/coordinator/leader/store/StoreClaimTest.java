@@ -18,6 +18,7 @@ import io.cairn.coordinator.state.model.Placement;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Incarnation;
 import io.cairn.coordinator.state.value.TaskPhase;
+import io.cairn.coordinator.store.WholeFiles;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import io.cairn.storage.blob.StoreOwner;

@@ -64,6 +64,11 @@ public final class SegmentPath implements Comparable<SegmentPath>, Hashed {
     return bytes;
   }
 
+  /** Returns the attempt in which the segment's writer began. */
+  public Attempt attempt() {
+    return new Attempt(Long.parseLong(value.split("-", 3)[1]));
+  }
+
   /** Returns whether the segment was written for this checkpoint in this attempt. */
   public boolean isWrittenFor(CheckpointId checkpoint, Attempt attempt) {
     return value.startsWith(prefix(checkpoint, attempt));

@@ -91,7 +91,7 @@ public final class HistoryRules {
         : ProtocolSteps.apply(
             state.withHistory(state.history().minus(entry)),
             entry.job(),
-            new Cleanup.Forget(entry.checkpoint()));
+            new Cleanup.Forget(entry.checkpoint(), false));
   }
 
   private static History.@Nullable Entry leastTelling(History history, JobState job) {
@@ -141,11 +141,12 @@ public final class HistoryRules {
   }
 
   /**
-   * Drops the summary of the oldest ended checkpoint whose files are gone. Two kinds of checkpoints
-   * are skipped. The first is a checkpoint whose files an unfinished incremental checkpoint may
-   * still reuse. A job has at most a few of these. The second is a savepoint that still has files.
-   * A user may delete a savepoint long after it was taken, and it is then among the oldest entries
-   * at once. Without this exception, it could be forgotten before its files are removed.
+   * Drops the summary of the oldest ended checkpoint whose files are gone. Three kinds of
+   * checkpoints are skipped. The first is a checkpoint whose files an unfinished incremental
+   * checkpoint may still reuse. A job has at most a few of these. The second is a savepoint that
+   * still has files. A user may delete a savepoint long after it was taken, and it is then among
+   * the oldest entries at once. Without this exception, it could be forgotten before its files are
+   * removed. The third is a checkpoint that the store must still show as given up.
    */
   private static ClusterState dropOldest(ClusterState state, Predicate<History.Entry> spared) {
     for (Map.Entry<History.Entry, History.Entry> each : state.history().others().entrySet()) {
@@ -155,7 +156,9 @@ public final class HistoryRules {
       if (job == null || checkpoint == null) {
         return state.withHistory(state.history().minus(entry));
       }
-      StepResult forgotten = ProtocolSteps.of(state, job, new Cleanup.Forget(entry.checkpoint()));
+      boolean mayRestart = state.hasLevel(RuleLevel.GIVEN_UP) && !job.status().isEnded();
+      StepResult forgotten =
+          ProtocolSteps.of(state, job, new Cleanup.Forget(entry.checkpoint(), mayRestart));
       if (forgotten.refusal() == null && !spared.test(entry)) {
         return ProtocolSteps.take(state.withHistory(state.history().minus(entry)), job, forgotten);
       }

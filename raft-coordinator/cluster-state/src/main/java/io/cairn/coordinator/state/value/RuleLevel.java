@@ -110,5 +110,8 @@ public final class RuleLevel {
   /** A job records that it was meant to continue its name, and has found nothing to continue. */
   public static final int UNKNOWN_NAMES = 16;
 
+  /** The history keeps a checkpoint that is given up until the store shows that. */
+  public static final int GIVEN_UP = 16;
+
   private RuleLevel() {}
 }

@@ -54,7 +54,7 @@ public final class DeletionRules {
             "%s restores checkpoint %s of %s until it has a completed checkpoint of its own"
                 .formatted(user.id(), checkpoint.id(), job.id()));
       }
-      next = ProtocolSteps.apply(next, job.id(), new Cleanup.Delete(checkpoint.id(), ""));
+      next = ProtocolSteps.apply(next, job.id(), new Cleanup.Delete(checkpoint.id(), "", true));
     }
     String loss = event.force() ? null : loss(state, next, job);
     return loss != null

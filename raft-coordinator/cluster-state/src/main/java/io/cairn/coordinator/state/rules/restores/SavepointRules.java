@@ -125,7 +125,7 @@ public final class SavepointRules {
     if (use != null) {
       return Verdict.conflict(state, "savepoint " + event.name() + " " + use);
     }
-    Command delete = new Cleanup.Delete(savepoint.id(), event.who());
+    Command delete = new Cleanup.Delete(savepoint.id(), event.who(), job.status().isEnded());
     return Verdict.accepted(ProtocolSteps.apply(state, job.id(), delete), savepoint.id().value());
   }
 

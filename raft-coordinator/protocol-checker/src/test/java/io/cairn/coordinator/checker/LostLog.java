@@ -1,0 +1,92 @@
+package io.cairn.coordinator.checker;
+
+import static io.cairn.coordinator.invariants.Violation.unless;
+
+import com.google.protobuf.ByteString;
+import io.cairn.coordinator.checker.Scope.Feature;
+import io.cairn.coordinator.invariants.Violation;
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
+import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.store.FoundCheckpoint;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The invariant behind the runbook for a lost cluster. The log may be lost in any world, with the
+ * store in any state that the facts allow. The shipped reader then chooses a checkpoint, and a job
+ * that restores it must neither lose nor repeat output. An instance serves one run.
+ */
+final class LostLog {
+  /** Many worlds allow the same contents of the store, so each of these is read only once. */
+  private final Map<Key, Set<Choice>> choices = new HashMap<>();
+
+  private long storesRead;
+
+  private record Key(List<Fact.OfStore> facts, ByteString ended) {}
+
+  /** What the reader has chosen. Without a checkpoint, the id is NONE and there are no handles. */
+  private record Choice(CheckpointId id, List<SnapshotHandle> handles) {}
+
+  long storesRead() {
+    return storesRead;
+  }
+
+  void check(World world) {
+    ByteString ended =
+        world.scope().has(Feature.JOURNALS) ? world.log().record() : ByteString.EMPTY;
+    for (Choice choice :
+        choices.computeIfAbsent(new Key(world.all(Fact.OfStore.class), ended), this::choose)) {
+      CheckpointState chosen = world.state().get(choice.id());
+      unless(
+          choice.id().isNone() || chosen == null || chosen.status() != CheckpointStatus.DISCARDED,
+          "lost log: a restore may choose checkpoint %s, whose files are deleted",
+          choice.id());
+      try {
+        var unused = Output.restore(world.scope(), world, choice.handles());
+      } catch (Violation e) {
+        throw new Violation(
+            "lost log: a restore may choose checkpoint " + choice.id() + "; " + e.getMessage());
+      }
+    }
+  }
+
+  private Set<Choice> choose(Key key) {
+    Set<Choice> found = new LinkedHashSet<>();
+    choose(StoreContents.alternatives(key.facts(), key.ended()), new ArrayList<>(), found);
+    return found;
+  }
+
+  private void choose(
+      List<List<StoreContents.File>> alternatives,
+      List<StoreContents.File> files,
+      Set<Choice> found) {
+    if (files.size() == alternatives.size()) {
+      found.add(read(files));
+      return;
+    }
+    for (StoreContents.File next : alternatives.get(files.size())) {
+      files.add(next);
+      choose(alternatives, files, found);
+      files.remove(files.size() - 1);
+    }
+  }
+
+  private Choice read(List<StoreContents.File> files) {
+    storesRead++;
+    try {
+      FoundCheckpoint point = StoreContents.reader(files).restorePoint(StoreContents.DIRECTORY);
+      return point == null
+          ? new Choice(CheckpointId.NONE, List.of())
+          : new Choice(point.metadata().checkpoint(), point.metadata().handles());
+    } catch (IOException e) {
+      throw new Violation("lost log: the store cannot be read: " + e.getMessage());
+    }
+  }
+}
