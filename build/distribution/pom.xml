@@ -232,6 +232,7 @@
                 <with-jar id="cairn-protocol" module="libraries/protocol"/>
                 <with-jar id="cairn-storage" module="storage"/>
                 <with-jar id="cairn-state-reader" module="libraries/state-reader"/>
+                <with-jar id="cairn-checkpoint-protocol" module="raft-coordinator/checkpoint-protocol"/>
                 <with-sources id="cairn-agent" module="task-agent"/>
                 <with-sources id="cairn-testing" module="testing"/>
                 <!-- Maven warns of each file that has no checksum. -->

@@ -157,7 +157,10 @@ public final class LocalAttempt implements AutoCloseable {
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), HERE, () -> HERE);
     checkpoints =
         new LocalCheckpoints(
-            graph, directories, run.checkpointEvery().toMillis(), restored, start.lastCheckpoint());
+            graph,
+            directories,
+            run.checkpointEvery().toMillis(),
+            new LocalCoordinator(start.attempt(), restored, start.lastCheckpoint()));
     TaskPlace place = new TaskPlace(HERE, new DataAddress("localhost", channels.port()), 0);
     AttemptSpec spec =
         new AttemptSpec(
@@ -286,7 +289,7 @@ public final class LocalAttempt implements AutoCloseable {
 
   /** Aborts a checkpoint that {@link #snapshots} has returned. */
   void abort(long checkpointId) {
-    tasks.tell(Orders.NONE.settle(checkpointId, List.of()));
+    checkpoints.abort(tasks);
     directories.forget(checkpointId);
   }
 

@@ -5,7 +5,6 @@ import io.cairn.agent.runtime.Orders;
 import io.cairn.agent.runtime.TaskFailure;
 import io.cairn.agent.runtime.TaskListener;
 import io.cairn.agent.runtime.TaskSnapshot;
-import io.cairn.agent.task.exchange.Barrier;
 import io.cairn.api.GraphDescription;
 import io.cairn.api.OperatorKind;
 import io.cairn.api.bare.BarrierKind;
@@ -13,7 +12,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,24 +20,21 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the place of the coordinators for a job that runs in this process. It takes one checkpoint
- * after another. When the input has ended, it takes a final checkpoint, after which all output is
- * committed. Tasks may call this class on any thread.
+ * Drives the {@link LocalCoordinator} for one start of tasks that have threads. It takes one
+ * checkpoint after another. When the input has ended, it takes a final checkpoint, after which all
+ * output is committed. Tasks may call this class on any thread.
  */
 final class LocalCheckpoints implements TaskListener {
   private final GraphDescription graph;
   private final LocalDirectories directories;
   private final long everyMillis;
+  private final LocalCoordinator coordinator;
   private final Set<Integer> running = new HashSet<>();
   private final Set<Integer> atEnd = new HashSet<>();
-  private final Set<Integer> taken = new HashSet<>();
   private final Map<Integer, Long> committed = new HashMap<>();
   private Optional<Duration> alignmentTimeout = Optional.empty();
   private long inFlightBytes;
   private long completeInFlightBytes;
-  private long last;
-  private long complete;
-  private boolean declined;
   private long patienceMillis = Long.MAX_VALUE;
   private final long begunNanos = System.nanoTime();
   private @Nullable TaskFailure failure;
@@ -49,23 +44,15 @@ final class LocalCheckpoints implements TaskListener {
   /** The time at which the newest checkpoint began. */
   private long triggeredNanos = begunNanos;
 
-  /**
-   * Prepares the checkpoints for one start of the job's tasks.
-   *
-   * @param restored the checkpoint that the tasks restore, or 0 if there is none
-   * @param last the highest checkpoint id that has been used
-   */
   LocalCheckpoints(
       GraphDescription graph,
       LocalDirectories directories,
       long everyMillis,
-      long restored,
-      long last) {
+      LocalCoordinator coordinator) {
     this.graph = graph;
     this.directories = directories;
     this.everyMillis = everyMillis;
-    this.last = last;
-    this.complete = restored;
+    this.coordinator = coordinator;
   }
 
   /** Lets the checkpoints after which the job continues become unaligned. */
@@ -83,13 +70,13 @@ final class LocalCheckpoints implements TaskListener {
   }
 
   /** Returns the newest completed checkpoint, or 0 if there is none. */
-  synchronized long complete() {
-    return complete;
+  long complete() {
+    return coordinator.restorePoint();
   }
 
   /** Returns the highest checkpoint id that has been used. */
-  synchronized long last() {
-    return last;
+  long last() {
+    return coordinator.last();
   }
 
   /** Takes checkpoints until the input has ended and all sinks have committed. */
@@ -169,41 +156,41 @@ final class LocalCheckpoints implements TaskListener {
       throws LocalJobException, InterruptedException {
     long id;
     synchronized (this) {
-      id = ++last;
+      id = coordinator.request(kind, savepoint, graph.tasks());
       triggeredNanos = System.nanoTime();
-      taken.clear();
       inFlightBytes = 0;
-      declined = false;
     }
-    Barrier barrier =
-        new Barrier(id, kind == BarrierKind.END_OF_INPUT, kind == BarrierKind.SUSPEND, savepoint);
-    Orders orders = Orders.NONE.settle(id - 1, List.of(id)).trigger(barrier);
+    Orders orders = coordinator.orders();
     if (alignmentTimeout.isPresent() && kind == BarrierKind.CONTINUE && !savepoint) {
       orders = orders.unalignAfter(id, alignmentTimeout.get());
     }
     tasks.tell(orders);
-    await(() -> declined || taken.size() == graph.tasks(), Long.MAX_VALUE);
-    synchronized (this) {
-      if (!declined) {
-        return id;
-      }
+    await(() -> !coordinator.awaitsAcks(), Long.MAX_VALUE);
+    if (coordinator.mayComplete()) {
+      return id;
     }
-    tasks.tell(Orders.NONE.settle(id, List.of()));
+    abort(tasks);
     return 0;
+  }
+
+  /** Aborts the unfinished checkpoint, and tells the tasks. */
+  void abort(AttemptControl tasks) {
+    coordinator.abort();
+    tasks.tell(coordinator.orders());
   }
 
   /** Completes a checkpoint of which all snapshots are taken, and tells the tasks. */
   void complete(AttemptControl tasks, long checkpointId) {
     completed(checkpointId);
-    tasks.tell(Orders.NONE.settle(checkpointId, List.of()).complete(checkpointId));
+    tasks.tell(coordinator.orders());
   }
 
   /** Completes a checkpoint of which all snapshots are taken, without telling the tasks. */
   void completed(long checkpointId) {
     long before;
     synchronized (this) {
-      before = complete;
-      complete = checkpointId;
+      before = coordinator.restorePoint();
+      coordinator.complete(checkpointId);
       completeInFlightBytes = inFlightBytes;
     }
     directories.forget(before);
@@ -282,8 +269,7 @@ final class LocalCheckpoints implements TaskListener {
   }
 
   private synchronized void taken(int task, TaskSnapshot snapshot) {
-    if (snapshot.checkpointId() == last) {
-      taken.add(task);
+    if (coordinator.acknowledge(snapshot.checkpointId(), task)) {
       inFlightBytes += snapshot.inFlightBytes();
       notifyAll();
     }
@@ -291,7 +277,7 @@ final class LocalCheckpoints implements TaskListener {
 
   @Override
   public synchronized void declined(int task, long checkpointId, String reason) {
-    declined |= checkpointId == last;
+    coordinator.decline(checkpointId, task);
     notifyAll();
   }
 

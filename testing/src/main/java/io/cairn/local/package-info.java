@@ -2,8 +2,8 @@
  * Runs a whole job in one process, for debugging in an IDE and for tests. Begin with {@link
  * io.cairn.local.LocalJob}.
  *
- * <p>The tasks run on {@code agent.runtime}, as they do on an agent. This package must not depend
- * on the coordinators: {@code LocalCheckpoints} makes the few decisions that a local job needs.
+ * <p>The tasks run on {@code agent.runtime}, as they do on an agent. Of the coordinators, this
+ * package uses only the checkpoint protocol, which {@link io.cairn.local.LocalCoordinator} runs.
  */
 @NullMarked
 package io.cairn.local;

@@ -14,6 +14,8 @@ import io.cairn.api.Operator;
 import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
 import io.cairn.api.SideOutput;
+import io.cairn.api.bare.BarrierKind;
+import io.cairn.local.LocalCoordinator;
 import io.cairn.storage.state.KeyedStateStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,10 +57,9 @@ public final class OperatorRun<T, R> implements AutoCloseable {
   private final Instances.Maker<RecordCode<T>> maker;
   private final Optional<? extends KeyAddress<T, ?>> keys;
   private final Emitted<R> emitted;
+  private final LocalCoordinator coordinator = new LocalCoordinator();
   private Instances<RecordCode<T>> instances;
   private Optional<Saved> newest = Optional.empty();
-  private long checkpoints;
-  private long attempts = 1;
   private long nowMillis;
   private int turn;
 
@@ -79,7 +80,8 @@ public final class OperatorRun<T, R> implements AutoCloseable {
     this.emitted = emitted;
     this.keys = keys;
     this.instances =
-        Instances.fresh(new Instances.Start<>(directory.resolve("state-0"), maker, 1, attempts));
+        Instances.fresh(
+            new Instances.Start<>(directory.resolve("state-0"), maker, 1, coordinator.attempt()));
   }
 
   /**
@@ -244,9 +246,13 @@ public final class OperatorRun<T, R> implements AutoCloseable {
 
   /** Takes a checkpoint, which {@link #fail} restores. */
   public void checkpoint() throws Exception {
-    checkpoints++;
-    Path target = directory.resolve("checkpoint-" + checkpoints);
-    instances.save(checkpoints, target);
+    long id = coordinator.request(BarrierKind.CONTINUE, false, instances.count());
+    Path target = directory.resolve("checkpoint-" + id);
+    instances.save(id, target);
+    for (int instance = 0; instance < instances.count(); instance++) {
+      var unused = coordinator.acknowledge(id, instance);
+    }
+    coordinator.complete(id);
     newest = Optional.of(new Saved(target, emitted.size()));
   }
 
@@ -302,10 +308,10 @@ public final class OperatorRun<T, R> implements AutoCloseable {
   private void restart(Optional<Path> from, int parallelism, InheritedStates inherited)
       throws Exception {
     instances.close();
-    attempts++;
+    coordinator.restart();
     Path state = Files.createTempDirectory(directory, "state-");
     Instances.Start<RecordCode<T>> start =
-        new Instances.Start<>(state, maker, parallelism, attempts, inherited);
+        new Instances.Start<>(state, maker, parallelism, coordinator.attempt(), inherited);
     instances = from.isEmpty() ? Instances.fresh(start) : Instances.restored(start, from.get());
     fireTimers();
   }

@@ -8,12 +8,12 @@ import io.cairn.agent.task.AttemptSpec;
 import io.cairn.agent.task.InheritedStates;
 import io.cairn.agent.task.TaskException;
 import io.cairn.agent.task.TaskPlace;
-import io.cairn.agent.task.exchange.Barrier;
 import io.cairn.api.Internal;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
 import io.cairn.api.OperatorCode;
 import io.cairn.api.bare.BarrierKind;
+import io.cairn.local.LocalCoordinator;
 import io.cairn.local.StateRestore;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.state.StateResources;
@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -58,19 +57,18 @@ public final class SteppedJob implements AutoCloseable {
 
   private final Path directory;
   private final StateResources resources = StateResources.ofDefaultSizes();
+  private final LocalCoordinator coordinator = new LocalCoordinator();
   private JobDefinition job;
   private SteppedAttempt tasks;
   private TakenSnapshots running;
   private Optional<TakenSnapshots> complete = Optional.empty();
-  private long attempts;
-  private long checkpoints;
   private long nowMillis;
   private boolean clockRuns;
 
   private SteppedJob(JobDefinition job) throws Exception {
     this.job = job;
     this.directory = Files.createTempDirectory("cairn-test-");
-    this.running = new TakenSnapshots(directory.resolve("0"), job);
+    this.running = new TakenSnapshots(directory.resolve("0"), job, coordinator);
     this.tasks = start(job, InheritedStates.KEPT);
   }
 
@@ -81,24 +79,25 @@ public final class SteppedJob implements AutoCloseable {
 
   private SteppedAttempt start(JobDefinition next, InheritedStates inherited) throws Exception {
     if (complete.isPresent()) {
-      complete.get().restore(next, resources, directory.resolve(Long.toString(attempts + 1)));
+      complete
+          .get()
+          .restore(next, resources, directory.resolve(Long.toString(coordinator.attempt())));
     }
     return startRestored(next, inherited);
   }
 
   private SteppedAttempt startRestored(JobDefinition next, InheritedStates inherited)
       throws Exception {
-    attempts++;
-    Path own = directory.resolve(Long.toString(attempts));
-    running = new TakenSnapshots(own, next);
+    Path own = directory.resolve(Long.toString(coordinator.attempt()));
+    running = new TakenSnapshots(own, next, coordinator);
     AttemptSpec spec =
         new AttemptSpec(
             "test",
             1,
-            attempts,
+            coordinator.attempt(),
             next,
             JobArguments.none(),
-            complete.map(TakenSnapshots::checkpoint).orElse(0L),
+            coordinator.restorePoint(),
             false,
             Collections.nCopies(
                 next.graph().tasks(), new TaskPlace("test", new DataAddress("localhost", 1), 0)),
@@ -209,7 +208,7 @@ public final class SteppedJob implements AutoCloseable {
 
   /** Takes and completes a checkpoint, which {@link #fail} restores. */
   public void checkpoint() throws Exception {
-    take(false, false);
+    take(BarrierKind.CONTINUE);
   }
 
   /**
@@ -217,9 +216,9 @@ public final class SteppedJob implements AutoCloseable {
    * checkpoints are unaligned.
    */
   public void checkpoint(Random random) throws Exception {
-    begin(new Barrier(checkpoints + 1, false));
+    long id = beginCheckpoint(BarrierKind.CONTINUE);
     if (random.nextBoolean()) {
-      tasks.tell(Orders.NONE.unalignAfter(checkpoints, Duration.ZERO));
+      tasks.tell(Orders.NONE.unalignAfter(id, Duration.ZERO));
     }
     while (!running.isWhole()) {
       work(random);
@@ -227,8 +226,8 @@ public final class SteppedJob implements AutoCloseable {
     completeCheckpoint();
   }
 
-  private void take(boolean last, boolean halts) throws Exception {
-    begin(new Barrier(checkpoints + 1, last, halts));
+  private void take(BarrierKind kind) throws Exception {
+    var unused = beginCheckpoint(kind);
     settle();
     if (job.plan().isBare()) {
       settleUntil(this::hasAllSnapshots);
@@ -254,10 +253,10 @@ public final class SteppedJob implements AutoCloseable {
 
   /** Triggers a checkpoint and returns its id, without letting any task work. */
   public long beginCheckpoint(BarrierKind kind) {
-    begin(
-        new Barrier(
-            checkpoints + 1, kind == BarrierKind.END_OF_INPUT, kind == BarrierKind.SUSPEND));
-    return checkpoints;
+    long id = coordinator.request(kind, false, job.graph().tasks());
+    running.begin();
+    tasks.tell(coordinator.orders());
+    return id;
   }
 
   /** Returns whether all tasks have taken their snapshots for the newest checkpoint. */
@@ -267,7 +266,8 @@ public final class SteppedJob implements AutoCloseable {
 
   /** Aborts the running checkpoint, if there is one. */
   public void abortCheckpoint() {
-    tasks.tell(Orders.NONE.settle(checkpoints, List.of()));
+    coordinator.abort();
+    tasks.tell(coordinator.orders());
   }
 
   /** Orders the sources of the current tasks to end their input. */
@@ -285,16 +285,12 @@ public final class SteppedJob implements AutoCloseable {
     return running.hasCommitted(checkpointId);
   }
 
-  private void begin(Barrier barrier) {
-    checkpoints = barrier.checkpointId();
-    running.begin(checkpoints);
-    tasks.tell(Orders.NONE.settle(checkpoints - 1, List.of(checkpoints)).trigger(barrier));
-  }
-
   /** Completes the running checkpoint, for which all tasks must have taken their snapshots. */
   public void completeCheckpoint() {
-    complete = Optional.of(running.whole());
-    tasks.tell(Orders.NONE.settle(checkpoints, List.of()).complete(checkpoints));
+    TakenSnapshots whole = running.whole();
+    coordinator.complete(coordinator.last());
+    complete = Optional.of(whole);
+    tasks.tell(coordinator.orders());
   }
 
   /**
@@ -303,6 +299,7 @@ public final class SteppedJob implements AutoCloseable {
    */
   public void fail() throws Exception {
     tasks.stop();
+    coordinator.restart();
     tasks = start(job, InheritedStates.KEPT);
   }
 
@@ -311,7 +308,7 @@ public final class SteppedJob implements AutoCloseable {
    * may change the parallelism, or may be a new version that declares all states of the old one.
    */
   public void goOn(JobDefinition next) throws Exception {
-    take(false, true);
+    take(BarrierKind.SUSPEND);
     // After a cut, the only unfinished work that a task can give up is its undeclared timers.
     restart(
         next,
@@ -329,6 +326,7 @@ public final class SteppedJob implements AutoCloseable {
   /** Does the same without some states, each named as {@code operator/state}. */
   public void restart(JobDefinition next, Set<String> dropped) throws Exception {
     tasks.stop();
+    coordinator.restart();
     tasks = start(next, new InheritedStates(true, dropped));
     job = next;
   }
@@ -341,19 +339,20 @@ public final class SteppedJob implements AutoCloseable {
   /** Works like {@link #fail}, but restores these snapshots in place of the last checkpoint's. */
   public void restore(StateRestore.Snapshots snapshots) throws Exception {
     tasks.stop();
-    Path next = directory.resolve(Long.toString(attempts + 1));
+    coordinator.restart();
+    Path next = directory.resolve(Long.toString(coordinator.attempt()));
     new StateRestore(job.graph(), snapshots)
-        .restore(job.graph(), resources, new TakenSnapshots(next, job)::state);
+        .restore(job.graph(), resources, new TakenSnapshots(next, job, coordinator)::state);
     tasks = startRestored(job, InheritedStates.KEPT);
   }
 
   /** Takes the final checkpoint, so that operators see the end of the input and sinks commit. */
   public void end() throws Exception {
     settle();
-    take(true, false);
+    take(BarrierKind.END_OF_INPUT);
     settle();
     if (job.plan().isBare()) {
-      settleUntil(() -> hasCommitted(checkpoints));
+      settleUntil(() -> hasCommitted(coordinator.last()));
     }
   }
 

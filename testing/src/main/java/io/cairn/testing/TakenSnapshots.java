@@ -8,6 +8,7 @@ import io.cairn.agent.snapshot.Directories;
 import io.cairn.api.JobDefinition;
 import io.cairn.api.JobPlan;
 import io.cairn.api.OperatorKind;
+import io.cairn.local.LocalCoordinator;
 import io.cairn.local.StateRestore;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.state.StateResources;
@@ -33,20 +34,17 @@ final class TakenSnapshots implements TaskDirectories, TaskListener {
   private final Map<Integer, LocalSnapshot> taken = new HashMap<>();
   private final Set<Integer> exhausted = new HashSet<>();
   private final Map<Integer, Long> committed = new ConcurrentHashMap<>();
-  private long checkpoint;
 
-  TakenSnapshots(Path directory, JobDefinition job) {
+  private final LocalCoordinator coordinator;
+
+  TakenSnapshots(Path directory, JobDefinition job, LocalCoordinator coordinator) {
+    this.coordinator = coordinator;
     this.directory = directory;
     this.job = job;
   }
 
-  void begin(long checkpointId) {
-    checkpoint = checkpointId;
+  void begin() {
     taken.clear();
-  }
-
-  long checkpoint() {
-    return checkpoint;
   }
 
   /** Returns whether all source tasks have reported the end of their input. */
@@ -80,8 +78,7 @@ final class TakenSnapshots implements TaskDirectories, TaskListener {
       throw new IllegalStateException(
           "only the tasks " + taken.keySet() + " have taken a snapshot");
     }
-    TakenSnapshots whole = new TakenSnapshots(directory, job);
-    whole.checkpoint = checkpoint;
+    TakenSnapshots whole = new TakenSnapshots(directory, job, coordinator);
     whole.taken.putAll(taken);
     return whole;
   }
@@ -89,7 +86,7 @@ final class TakenSnapshots implements TaskDirectories, TaskListener {
   /** Writes the initial state of the next attempt's tasks below {@code target}. */
   void restore(JobDefinition next, StateResources resources, Path target) throws IOException {
     new StateRestore(job.graph(), this::place)
-        .restore(next.graph(), resources, new TakenSnapshots(target, next)::state);
+        .restore(next.graph(), resources, new TakenSnapshots(target, next, coordinator)::state);
   }
 
   void place(int task, Path target) throws IOException {
@@ -119,7 +116,7 @@ final class TakenSnapshots implements TaskDirectories, TaskListener {
 
   @Override
   public void snapshot(int task, TaskSnapshot snapshot) {
-    if (snapshot.checkpointId() == checkpoint) {
+    if (coordinator.acknowledge(snapshot.checkpointId(), task)) {
       taken.put(task, snapshot.local());
     }
   }
