@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.leader.plan.Action;
 import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.GivenUp;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
@@ -37,11 +38,13 @@ final class SavepointDutiesTest {
   }
 
   @Test
-  void anAttemptDoesNotWaitForASavepointThatIsCommitting() {
+  void anAttemptWaitsOnlyForTheMarkOfASavepointThatWasCommitting() {
     Scenario s = saving();
     s.ack(1, 0, 1, 2, 3);
     s.phase(TaskPhase.FAILED, 0);
     s.sinceBatch = 60_000;
+    s.memory =
+        s.memory.markedToo(Scenario.JOB, new GivenUp(new CheckpointId(1), new CheckpointId(1)));
     assertTrue(
         s.proposals().stream().anyMatch(JobEvent.StartAttempt.class::isInstance),
         s.proposals().toString());

@@ -38,13 +38,13 @@ final class BlockReader {
    */
   private static final int MAX_READ_BYTES = (4 << 20) + (64 << 10);
 
-  private final OpenSegments segments;
+  private final SegmentInputs segments;
   private final String task;
 
   /** The read buffer, which grows as needed. It is off-heap, which saves a copy for each I/O. */
   private ByteBuffer buffer = ByteBuffer.allocate(0);
 
-  BlockReader(OpenSegments segments, String task) {
+  BlockReader(SegmentInputs segments, String task) {
     this.segments = segments;
     this.task = task;
   }

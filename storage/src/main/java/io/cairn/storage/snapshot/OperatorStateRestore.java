@@ -37,7 +37,7 @@ public final class OperatorStateRestore {
     }
     SnapshotIndex index =
         StoredIndexes.read(store, request.jobRoot(), request.snapshot(), request.task());
-    try (OpenSegments segments = new OpenSegments(store, request.jobRoot())) {
+    try (SegmentInputs segments = new SegmentInputs(store, request.jobRoot())) {
       BlockReader blocks = new BlockReader(segments, request.task());
       for (SnapshotIndex.StoredFile stored : index.files()) {
         if (stored.file().name().equals(LocalSnapshot.TASK_STATE_FILE)) {

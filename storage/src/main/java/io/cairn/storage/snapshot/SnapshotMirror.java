@@ -77,7 +77,7 @@ public final class SnapshotMirror implements LocalFiles {
     long read = 0;
     long fetched = 0;
     long missing = 0;
-    try (OpenSegments segments = new OpenSegments(store, jobRoot)) {
+    try (SegmentInputs segments = new SegmentInputs(store, jobRoot)) {
       BlockReader blocks = new BlockReader(segments, task);
       for (SnapshotIndex.StoredFile stored : filesOf(jobRoot, task, snapshot)) {
         SnapshotFile file = stored.file();

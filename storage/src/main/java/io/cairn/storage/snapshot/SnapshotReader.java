@@ -25,7 +25,7 @@ public final class SnapshotReader implements Closeable {
   private final BlobStore store;
   private final String jobRoot;
   private final BlockCopies copies;
-  private final OpenSegments segments;
+  private final SegmentInputs segments;
   private BlockReader blocks;
   private String task = "";
   private long fetchedBytes;
@@ -41,7 +41,7 @@ public final class SnapshotReader implements Closeable {
     this.store = store;
     this.jobRoot = jobRoot;
     this.copies = copies;
-    this.segments = new OpenSegments(store, jobRoot);
+    this.segments = new SegmentInputs(store, jobRoot);
     this.blocks = new BlockReader(segments, task);
   }
 

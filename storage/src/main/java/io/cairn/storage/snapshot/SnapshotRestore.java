@@ -86,7 +86,7 @@ public final class SnapshotRestore {
         Files.createDirectories(parent);
       }
     }
-    try (OpenSegments segments = new OpenSegments(store, request.jobRoot())) {
+    try (SegmentInputs segments = new SegmentInputs(store, request.jobRoot())) {
       ParallelFiles.forEach(
           needed,
           () -> {

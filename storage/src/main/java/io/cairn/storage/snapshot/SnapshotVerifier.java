@@ -189,7 +189,7 @@ public final class SnapshotVerifier {
 
   private void checkBlocks(String jobRoot, String task, List<SnapshotIndex.StoredFile> files)
       throws IOException {
-    try (OpenSegments segments = new OpenSegments(store, jobRoot)) {
+    try (SegmentInputs segments = new SegmentInputs(store, jobRoot)) {
       ParallelFiles.forEach(files, () -> new BlockReader(segments, task)::check);
     }
   }

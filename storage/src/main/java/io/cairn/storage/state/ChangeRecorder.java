@@ -144,7 +144,7 @@ final class ChangeRecorder {
       } catch (IOException e) {
         // The content is of no use anyway.
       }
-      Materialization.delete(Objects.requireNonNull(file));
+      StateDirectories.tryToDelete(Objects.requireNonNull(file));
     }
     out = null;
     file = null;

@@ -108,11 +108,11 @@ final class Changelog {
   /**
    * Captures the keyed state at a barrier.
    *
-   * @param afterCut runs on this thread whenever a {@link BarrierCut} has begun
+   * @param afterCollection runs on this thread whenever a {@link BarrierFiles} has begun
    */
-  KeyedFiles atBarrier(StateDatabase database, Runnable afterCut) throws IOException {
+  KeyedFiles atBarrier(StateDatabase database, Runnable afterCollection) throws IOException {
     if (settings == null) {
-      return flush(database, afterCut, false);
+      return flush(database, afterCollection, false);
     }
     long sequence = database.sequence();
     long now = settings.nanoClock().getAsLong();
@@ -127,13 +127,13 @@ final class Changelog {
       rangeDeletions += recording.get().rangeDeletions();
       Optional<Materialization> ready = next == null ? Optional.empty() : next.result();
       if (next == null && isDue(settings, now)) {
-        materialize(database, afterCut, settings, now);
+        materialize(database, afterCollection, settings, now);
       }
       ChangelogSettings limits = settings;
       files = (target, check) -> link(target, ready, changedBytes, limits);
     } else {
       flushedNanos = now;
-      files = flush(database, afterCut, logs);
+      files = flush(database, afterCollection, logs);
     }
     if (logs) {
       recorder.record(changes.nextFile(), sequence, settings.maxBarrierBytes());
@@ -155,23 +155,23 @@ final class Changelog {
         || now - flushedNanos >= (changes.count() == 0 ? IDLE_DUE_NANOS : DUE_NANOS);
   }
 
-  private KeyedFiles flush(StateDatabase database, Runnable afterCut, boolean logs)
+  private KeyedFiles flush(StateDatabase database, Runnable afterCollection, boolean logs)
       throws IOException {
     discard();
     if (logs) {
       hasDirectory = true;
-      Files.createDirectories(directory.resolve(KeyedStateStore.DATABASE_DIRECTORY));
+      Files.createDirectories(directory.resolve(StateDirectories.DATABASE));
     }
-    BarrierCut cut = database.cut();
-    afterCut.run();
-    return new KeyedFiles.Flushed(cut, ssts, logs ? this::continueFrom : (at, files) -> {});
+    BarrierFiles collection = database.collectFiles();
+    afterCollection.run();
+    return new KeyedFiles.Flushed(collection, ssts, logs ? this::continueFrom : (at, files) -> {});
   }
 
   /** Keeps the files of a snapshot that has flushed, as the present materialization. */
   private void continueFrom(Path snapshot, KeyedFiles.Linked files) {
     Path kept = newDirectory();
     try {
-      Files.createDirectories(kept.resolve(KeyedStateStore.DATABASE_DIRECTORY));
+      Files.createDirectories(kept.resolve(StateDirectories.DATABASE));
       Materialization.link(snapshot, files.needed(), kept);
       Materialization.link(snapshot, files.ahead(), kept);
       present = Materialization.of(kept, files);
@@ -185,11 +185,12 @@ final class Changelog {
   }
 
   private void materialize(
-      StateDatabase database, Runnable afterCut, ChangelogSettings limits, long now)
+      StateDatabase database, Runnable afterCollection, ChangelogSettings limits, long now)
       throws IOException {
     Materialization old = Objects.requireNonNull(present);
-    KeyedFiles files = new KeyedFiles.Flushed(database.cutInBackground(), ssts, (at, linked) -> {});
-    afterCut.run();
+    KeyedFiles files =
+        new KeyedFiles.Flushed(database.collectFilesInBackground(), ssts, (at, linked) -> {});
+    afterCollection.run();
     NextMaterialization begun = new NextMaterialization(newDirectory(), files);
     limits.background().execute(() -> begun.make(old));
     next = begun;
@@ -213,7 +214,7 @@ final class Changelog {
       if (sliced.unlistedBytes() > sliceBytes) {
         ahead = sliced.slice(sliceBytes);
       } else {
-        Materialization.delete(from.directory());
+        StateDirectories.tryToDelete(from.directory());
         changes.deleteMarked();
         next = null;
         from = aheadFrom;
@@ -267,7 +268,7 @@ final class Changelog {
     rangeDeletions = 0;
     changes.clear();
     if (hasDirectory) {
-      Materialization.delete(directory);
+      StateDirectories.tryToDelete(directory);
       hasDirectory = false;
     }
   }

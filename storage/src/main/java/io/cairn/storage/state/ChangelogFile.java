@@ -66,7 +66,7 @@ public final class ChangelogFile {
   }
 
   static String name(long first, long last) {
-    return KeyedStateStore.DATABASE_DIRECTORY + "/" + first + "-" + last + SnapshotFile.CHANGELOG;
+    return StateDirectories.DATABASE + "/" + first + "-" + last + SnapshotFile.CHANGELOG;
   }
 
   static byte[] magic() {

@@ -123,12 +123,12 @@ final class DatabaseUpkeep {
   }
 
   /**
-   * Freezes the memtables, and begins a cut. The previous cut must have ended.
+   * Freezes the memtables, and begins a collection. The previous collection must have ended.
    *
-   * @param inBackground whether no checkpoint waits for the cut. It then has the time to merge the
-   *     files that it has flushed, before it records them.
+   * @param inBackground whether no checkpoint waits for the collection. It then has the time to
+   *     merge the files that it has flushed, before it records them.
    */
-  BarrierCut cut(boolean inBackground) throws RocksDBException {
+  BarrierFiles collectFiles(boolean inBackground) throws RocksDBException {
     if (compactor != null) {
       compactor.barrier();
     }
@@ -139,14 +139,17 @@ final class DatabaseUpkeep {
     }
     memtables.freeze();
     List<ColumnFamilyHandle> present = List.copyOf(families);
-    return new BarrierCut(
+    return new BarrierFiles(
         db,
         directory,
         compactor,
-        compactor == null && inBackground ? () -> mergeOutgrown(present) : BarrierCut.Step.NONE);
+        compactor == null && inBackground ? () -> mergeOutgrown(present) : BarrierFiles.Step.NONE);
   }
 
-  /** This runs on the thread of a cut. No family is dropped until that cut has been captured. */
+  /**
+   * This runs on the thread of a collection. No family is dropped until that collection has been
+   * captured.
+   */
   private CompletableFuture<Void> mergeOutgrown(List<ColumnFamilyHandle> present)
       throws RocksDBException {
     CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
@@ -156,7 +159,7 @@ final class DatabaseUpkeep {
     return all;
   }
 
-  /** Takes note of a barrier that has read all rows. No cut may be in progress. */
+  /** Takes note of a barrier that has read all rows. No collection may be in progress. */
   void atSmallSnapshot() throws RocksDBException {
     purge(cleaning.atBarrier());
   }

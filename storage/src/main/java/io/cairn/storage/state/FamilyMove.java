@@ -46,19 +46,19 @@ interface FamilyMove {
     try {
       try (StateDatabase target =
           StateDatabase.openWithoutCompaction(
-              StateRescale.database(request.target()), request.settings())) {
+              StateDirectories.database(request.target()), request.settings())) {
         PartSchemas schemas = new PartSchemas(target.schemas());
         for (StatePart part : parts) {
           StateSettings settings = request.settings().withRange(part.range());
           try (StateDatabase old =
               StateDatabase.openWithoutCompaction(
-                  StateRescale.database(part.directory()), settings)) {
+                  StateDirectories.database(part.directory()), settings)) {
             schemas.take(old.schemas(), part.range());
             export(old, part, request.settings(), exported);
           }
         }
         importAll(target, exported);
-        new FamilyCut(target).keepOnly(request.settings().range());
+        new FamilyTrim(target).keepOnly(request.settings().range());
         target.flush();
       }
     } finally {
@@ -72,14 +72,14 @@ interface FamilyMove {
       StateSettings task,
       Map<String, List<ExportImportFilesMetaData>> exported)
       throws IOException, RocksDBException {
-    FamilyCut cut = new FamilyCut(old);
+    FamilyTrim trim = new FamilyTrim(old);
     Path exports = part.directory().resolve("exports");
-    StateRescale.deleteAll(exports);
+    StateDirectories.deleteAll(exports);
     Files.createDirectory(exports);
     try (Checkpoint checkpoint = Checkpoint.create(old.db())) {
       for (Map.Entry<String, ColumnFamilyHandle> family : old.stateHandles().entrySet()) {
-        cut.clipTowardsNeighbours(family.getKey(), family.getValue(), part.range(), task);
-        if (cut.hasFiles(family.getKey())) {
+        trim.clipTowardsNeighbours(family.getKey(), family.getValue(), part.range(), task);
+        if (trim.hasFiles(family.getKey())) {
           Path into = exports.resolve(family.getKey());
           exported
               .computeIfAbsent(family.getKey(), name -> new ArrayList<>())

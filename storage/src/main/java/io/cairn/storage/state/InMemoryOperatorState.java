@@ -1,6 +1,8 @@
 package io.cairn.storage.state;
 
+import io.cairn.api.OperatorState.Redistribution;
 import io.cairn.storage.snapshot.DurableFiles;
+import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.snapshot.SealedBytes;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -101,6 +103,19 @@ final class InMemoryOperatorState implements OperatorStateStore {
   /** Returns the rows of keyed state that the file contained. */
   Optional<SmallRows> rows() {
     return rows;
+  }
+
+  /**
+   * Converts a restored small state into a RocksDB database in the same directory, for callers that
+   * need database files. It does nothing if the directory holds no small state or already has a
+   * database. Calls for the same directory must not run concurrently.
+   */
+  static void rowsToFiles(Path directory) throws IOException {
+    Path database = StateDirectories.database(directory);
+    Optional<SmallRows> rows = read(directory.resolve(LocalSnapshot.TASK_STATE_FILE)).rows();
+    if (rows.isPresent() && !Files.exists(database)) {
+      rows.get().toFiles(database);
+    }
   }
 
   /** Drops the keyed rows after they have been moved into a database. */

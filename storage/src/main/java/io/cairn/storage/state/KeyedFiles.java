@@ -45,14 +45,14 @@ interface KeyedFiles {
    *
    * @param then is told the directory and its files once they are linked
    */
-  record Flushed(BarrierCut cut, SstCatalog ssts, BiConsumer<Path, Linked> then)
+  record Flushed(BarrierFiles collection, SstCatalog ssts, BiConsumer<Path, Linked> then)
       implements KeyedFiles {
 
     @Override
     public Linked linkInto(Path directory, Runnable check) throws IOException {
-      String database = KeyedStateStore.DATABASE_DIRECTORY;
+      String database = StateDirectories.DATABASE;
       Set<String> aheadNames =
-          cut.linkInto(directory.resolve(database)).stream()
+          collection.linkInto(directory.resolve(database)).stream()
               .map(name -> database + "/" + name)
               .collect(Collectors.toSet());
       Linked linked = new Linked(new ArrayList<>(), new ArrayList<>(), null);
@@ -65,12 +65,12 @@ interface KeyedFiles {
 
     @Override
     public void cancel() {
-      cut.cancel();
+      collection.cancel();
     }
 
     @Override
     public long flushNanos() {
-      return cut.flushNanos();
+      return collection.flushNanos();
     }
   }
 }

@@ -42,9 +42,6 @@ import org.rocksdb.RocksDBException;
  */
 public final class KeyedStateStore implements AutoCloseable {
 
-  /** The name of the subdirectory for RocksDB's files, both in a store and in a snapshot. */
-  static final String DATABASE_DIRECTORY = "db";
-
   private final Path directory;
   private final StateSettings settings;
   private final UUID writer = UUID.randomUUID();
@@ -75,7 +72,7 @@ public final class KeyedStateStore implements AutoCloseable {
       // The snapshot's keyed state was small, so it was stored in the operator state file instead
       // of in RocksDB files. If the directory also has a database, an earlier process created that
       // database from the same file. Discard the database and create it again.
-      StateRescale.deleteAll(databaseDirectory());
+      StateDirectories.deleteAll(databaseDirectory());
       database = StateDatabase.open(databaseDirectory(), settings, operatorState.rows());
       operatorState.forgetRows();
     } else if (Files.exists(databaseDirectory())) {
@@ -406,7 +403,7 @@ public final class KeyedStateStore implements AutoCloseable {
     timed.forEach(TimedRows::sweep);
     spans.values().forEach(SpanRows::sweep);
     if (database != null) {
-      if (database.hasEndedCut()) {
+      if (database.hasEndedCollection()) {
         blocks.values().forEach(BlockRows::dropFiles);
       }
       versions.beforeSnapshot(database);
@@ -422,7 +419,7 @@ public final class KeyedStateStore implements AutoCloseable {
       database.familyNames().forEach(name -> inventory.states().put(name, new TreeMap<>()));
       blocks.forEach((name, open) -> inventory.states().put(name, open.inventory()));
       Files.createDirectory(snapshotDirectory);
-      // After a cut, the compactor frees the files that were replaced before it.
+      // After a collection, the compactor frees the files that were replaced before it.
       keyed = changelog.atBarrier(database, () -> blocks.values().forEach(BlockRows::awaitReads));
     } else if (database != null) {
       changelog.atSmallSnapshot(database);
@@ -480,7 +477,7 @@ public final class KeyedStateStore implements AutoCloseable {
   }
 
   private Path databaseDirectory() {
-    return directory.resolve(DATABASE_DIRECTORY);
+    return directory.resolve(StateDirectories.DATABASE);
   }
 
   private void checkOpen() {

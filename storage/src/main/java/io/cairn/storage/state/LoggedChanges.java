@@ -95,7 +95,7 @@ final class LoggedChanges {
   }
 
   private void delete(List<Entry> some) {
-    some.forEach(entry -> Materialization.delete(directory.resolve(entry.file().name())));
+    some.forEach(entry -> StateDirectories.tryToDelete(directory.resolve(entry.file().name())));
     some.clear();
   }
 

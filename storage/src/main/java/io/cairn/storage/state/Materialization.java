@@ -2,14 +2,11 @@ package io.cairn.storage.state;
 
 import io.cairn.storage.snapshot.SnapshotFile;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The files of a flushed database as it was at one barrier, in a directory of their own. Their hard
@@ -19,7 +16,6 @@ import org.slf4j.LoggerFactory;
  * @param ahead the output of compactions that had not ended
  */
 record Materialization(Path directory, List<SnapshotFile> needed, List<SnapshotFile> ahead) {
-  private static final Logger LOG = LoggerFactory.getLogger(Materialization.class);
 
   /**
    * Describes the files in a directory. The copy of RocksDB's manifest gets a writer of its own, so
@@ -47,15 +43,6 @@ record Materialization(Path directory, List<SnapshotFile> needed, List<SnapshotF
   static void link(Path from, List<SnapshotFile> files, Path to) throws IOException {
     for (SnapshotFile file : files) {
       Files.createLink(to.resolve(file.name()), from.resolve(file.wholeName()));
-    }
-  }
-
-  /** Tries to delete a file or a directory. What is left goes with the store's directory. */
-  static void delete(Path path) {
-    try {
-      StateRescale.deleteAll(path);
-    } catch (IOException | UncheckedIOException e) {
-      LOG.warn("cannot delete {}: {}", path, e.toString());
     }
   }
 }

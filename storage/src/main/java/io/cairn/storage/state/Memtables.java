@@ -17,7 +17,7 @@ import org.rocksdb.Status;
  * <p>Only this class freezes memtables. RocksDB never freezes one by itself, because Cairn
  * configures RocksDB with size limits that are higher than Cairn's own. Cairn thus controls when
  * writes reach the files. After a checkpoint barrier, it keeps newer writes in memory until the
- * {@link BarrierCut} has recorded which files belong to the snapshot.
+ * {@link BarrierFiles} has recorded which files belong to the snapshot.
  *
  * <p>Only the task thread that owns the state store may use this class.
  */

@@ -31,7 +31,7 @@ record RestoredSnapshot(Path directory) implements CompletenessCheck.Snapshot {
 
   @Override
   public Set<String> families() throws IOException {
-    Path database = StateRescale.database(directory);
+    Path database = StateDirectories.database(directory);
     if (!Files.exists(database)) {
       return Set.of();
     }
@@ -41,13 +41,13 @@ record RestoredSnapshot(Path directory) implements CompletenessCheck.Snapshot {
           .map(name -> new String(name, StandardCharsets.UTF_8))
           .collect(Collectors.toSet());
     } catch (RocksDBException e) {
-      throw BarrierCut.failure("cannot read the state in " + database, e);
+      throw BarrierFiles.failure("cannot read the state in " + database, e);
     }
   }
 
   @Override
   public void forEachRow(String family, BiConsumer<byte[], byte[]> visitor) throws IOException {
-    Path database = StateRescale.database(directory);
+    Path database = StateDirectories.database(directory);
     ChangelogReplay.apply(database);
     List<ColumnFamilyHandle> handles = new ArrayList<>();
     try (DBOptions options = new DBOptions().setMaxFileOpeningThreads(1);
@@ -64,7 +64,7 @@ record RestoredSnapshot(Path directory) implements CompletenessCheck.Snapshot {
         handles.forEach(ColumnFamilyHandle::close);
       }
     } catch (RocksDBException e) {
-      throw BarrierCut.failure("cannot read the state in " + database, e);
+      throw BarrierFiles.failure("cannot read the state in " + database, e);
     }
   }
 

@@ -56,13 +56,14 @@ final class RowCopy {
     List<StateDatabase> old = new ArrayList<>();
     try (StateDatabase target =
         StateDatabase.openWithoutCompaction(
-            StateRescale.database(request.target()), request.settings())) {
+            StateDirectories.database(request.target()), request.settings())) {
       PartSchemas schemas = new PartSchemas(target.schemas());
       SortedSet<String> states = new TreeSet<>();
       for (StatePart part : parts) {
         StateSettings settings = request.settings().withRange(part.range());
         StateDatabase database =
-            StateDatabase.openWithoutCompaction(StateRescale.database(part.directory()), settings);
+            StateDatabase.openWithoutCompaction(
+                StateDirectories.database(part.directory()), settings);
         old.add(database);
         schemas.take(database.schemas(), part.range());
         states.addAll(database.stateHandles().keySet());
@@ -72,7 +73,7 @@ final class RowCopy {
       for (String state : states) {
         new RowCopy(target, old, parts, request).copy(state, files);
       }
-      StateRescale.deleteAll(files);
+      StateDirectories.deleteAll(files);
       target.flush();
     } finally {
       old.forEach(StateDatabase::close);

@@ -2,14 +2,12 @@ package io.cairn.storage.state;
 
 import io.cairn.storage.library.RocksLibrary;
 import io.cairn.storage.snapshot.Bytes;
-import io.cairn.storage.snapshot.LocalSnapshot;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,31 +124,21 @@ record SmallRows(List<Family> families) {
     return Optional.of(new SmallRows(families));
   }
 
-  /**
-   * Converts a restored small state into a RocksDB database in the same directory, for callers that
-   * need database files. It does nothing if the directory holds no small state or already has a
-   * database. Calls for the same directory must not run concurrently.
-   */
-  static void toFiles(Path directory) throws IOException {
-    Path database = StateRescale.database(directory);
-    Optional<SmallRows> rows =
-        InMemoryOperatorState.read(directory.resolve(LocalSnapshot.TASK_STATE_FILE)).rows();
-    if (rows.isEmpty() || Files.exists(database)) {
-      return;
-    }
+  /** Writes these rows to a new RocksDB database. */
+  void toFiles(Path database) throws IOException {
     RocksLibrary.load();
     List<ColumnFamilyHandle> handles = new ArrayList<>();
     try (Options options = new Options().setCreateIfMissing(true);
         WriteOptions writing = new WriteOptions().setDisableWAL(true);
         FlushOptions flushing = new FlushOptions();
         RocksDB db = RocksDB.open(options, database.toString())) {
-      for (Family family : rows.get().families()) {
+      for (Family family : families()) {
         handles.add(
             isDefault(family)
                 ? db.getDefaultColumnFamily()
                 : db.createColumnFamily(new ColumnFamilyDescriptor(utf8(family.name()))));
       }
-      rows.get().putInto(db, handles, writing);
+      putInto(db, handles, writing);
       db.flush(flushing, handles);
       handles.forEach(ColumnFamilyHandle::close);
     } catch (RocksDBException e) {

@@ -42,7 +42,7 @@ final class SmallStateCleaning {
   }
 
   /**
-   * Takes note of a barrier that has read all rows. No cut may be in progress.
+   * Takes note of a barrier that has read all rows. No collection may be in progress.
    *
    * @return the families whose files are to be merged now
    */

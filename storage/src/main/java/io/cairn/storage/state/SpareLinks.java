@@ -45,7 +45,7 @@ final class SpareLinks {
    * @param files each file, with the directory that has it. A part is linked as the whole file.
    */
   void link(Map<SnapshotFile, Path> files, Path snapshot) throws IOException {
-    Path database = snapshot.resolve(KeyedStateStore.DATABASE_DIRECTORY);
+    Path database = snapshot.resolve(StateDirectories.DATABASE);
     Spare spare = takeOldest();
     Set<SnapshotFile> present = spare == null ? Set.of() : spare.files();
     if (spare == null) {
@@ -80,9 +80,7 @@ final class SpareLinks {
     Path spare = directory.resolve("spare-" + ++recycled);
     try {
       Files.move(
-          snapshot.resolve(KeyedStateStore.DATABASE_DIRECTORY),
-          spare,
-          StandardCopyOption.ATOMIC_MOVE);
+          snapshot.resolve(StateDirectories.DATABASE), spare, StandardCopyOption.ATOMIC_MOVE);
       spares.add(new Spare(spare, files));
     } catch (IOException e) {
       LOG.debug("the links of {} are not used again: {}", snapshot, e.toString());

@@ -62,7 +62,7 @@ final class SstCatalog {
    */
   List<SnapshotFile> describeAll(Path snapshot, Set<String> ahead, Runnable beforeEach)
       throws IOException {
-    String databaseDirectory = KeyedStateStore.DATABASE_DIRECTORY;
+    String databaseDirectory = StateDirectories.DATABASE;
     List<String> names;
     try (Stream<Path> files = Files.list(snapshot.resolve(databaseDirectory))) {
       names = files.map(f -> databaseDirectory + "/" + f.getFileName()).sorted().toList();

@@ -54,8 +54,8 @@ final class StateDatabase implements AutoCloseable {
   private final AtomicLong rowCacheBudget;
   private final List<ColumnFamilyHandle> handles;
   private final Map<String, StateFamily> families = new HashMap<>();
-  private @Nullable BarrierCut newestCut;
-  private boolean toldEndedCut;
+  private @Nullable BarrierFiles newestCollection;
+  private boolean toldEndedCollection;
   private boolean wasSmall;
 
   private StateDatabase(
@@ -171,7 +171,7 @@ final class StateDatabase implements AutoCloseable {
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException("state name \"" + name + "\" must match " + NAME);
     }
-    pressure.awaitCut();
+    pressure.awaitCollection();
     try {
       schemas.state(name, schema);
     } catch (RocksDBException e) {
@@ -202,7 +202,7 @@ final class StateDatabase implements AutoCloseable {
     if (families.containsKey(name)) {
       throw new IllegalStateException("state " + name + " is open, and cannot be dropped");
     }
-    pressure.awaitCut();
+    pressure.awaitCollection();
     try {
       @Nullable ColumnFamilyHandle dropped = stateHandles().get(name);
       if (dropped == null) {
@@ -270,7 +270,7 @@ final class StateDatabase implements AutoCloseable {
 
   /** Records the schema of the keys, or checks it against the recorded one. */
   void key(String schema) {
-    pressure.awaitCut();
+    pressure.awaitCollection();
     try {
       schemas.key(schema);
     } catch (RocksDBException e) {
@@ -369,51 +369,57 @@ final class StateDatabase implements AutoCloseable {
       wasSmall = rows.isPresent();
       return rows;
     } catch (RocksDBException e) {
-      throw BarrierCut.failure("cannot take a snapshot of " + directory, e);
+      throw BarrierFiles.failure("cannot take a snapshot of " + directory, e);
     }
   }
 
-  /** Takes note of a snapshot that holds the {@link #smallRows}. No cut may be in progress. */
+  /**
+   * Takes note of a snapshot that holds the {@link #smallRows}. No collection may be in progress.
+   */
   void afterSmallSnapshot() throws IOException {
     try {
       upkeep.atSmallSnapshot();
     } catch (RocksDBException e) {
-      throw BarrierCut.failure("cannot flush the tombstones in " + directory, e);
+      throw BarrierFiles.failure("cannot flush the tombstones in " + directory, e);
     }
   }
 
-  /** Returns true once after each cut has ended, and once before the first cut. */
-  boolean hasEndedCut() {
-    boolean ended = !toldEndedCut && (newestCut == null || newestCut.isCaptured());
-    toldEndedCut |= ended;
+  /** Returns true once after each collection has ended, and once before the first collection. */
+  boolean hasEndedCollection() {
+    boolean ended =
+        !toldEndedCollection && (newestCollection == null || newestCollection.isCaptured());
+    toldEndedCollection |= ended;
     return ended;
   }
 
   /**
-   * Begins a <i>cut</i>, which collects the files for a snapshot of all writes so far. Later writes
-   * are not included in the snapshot, and they rarely have to wait for it. The previous cut must
-   * have ended.
+   * Begins a <i>collection</i>, which collects the files for a snapshot of all writes so far. Later
+   * writes are not included in the snapshot, and they rarely have to wait for it. The previous
+   * collection must have ended.
    */
-  BarrierCut cut() throws IOException {
-    return beginCut(/* inBackground= */ false);
+  BarrierFiles collectFiles() throws IOException {
+    return beginCollection(/* inBackground= */ false);
   }
 
-  /** Works like {@link #cut} if no checkpoint waits for the result, which has fewer old rows. */
-  BarrierCut cutInBackground() throws IOException {
-    return beginCut(/* inBackground= */ true);
+  /**
+   * Works like {@link #collectFiles} if no checkpoint waits for the result, which has fewer old
+   * rows.
+   */
+  BarrierFiles collectFilesInBackground() throws IOException {
+    return beginCollection(/* inBackground= */ true);
   }
 
-  private BarrierCut beginCut(boolean inBackground) throws IOException {
-    pressure.awaitCut();
+  private BarrierFiles beginCollection(boolean inBackground) throws IOException {
+    pressure.awaitCollection();
     families.values().forEach(StateFamily::flush);
     try {
-      newestCut = upkeep.cut(inBackground);
-      toldEndedCut = false;
+      newestCollection = upkeep.collectFiles(inBackground);
+      toldEndedCollection = false;
     } catch (RocksDBException e) {
-      throw BarrierCut.failure("cannot take a snapshot of " + directory, e);
+      throw BarrierFiles.failure("cannot take a snapshot of " + directory, e);
     }
-    pressure.keepApart(newestCut);
-    return newestCut;
+    pressure.keepApart(newestCollection);
+    return newestCollection;
   }
 
   /**
@@ -422,9 +428,9 @@ final class StateDatabase implements AutoCloseable {
    */
   @Override
   public void close() {
-    if (newestCut != null) {
-      newestCut.cancel();
-      newestCut.awaitReleased();
+    if (newestCollection != null) {
+      newestCollection.cancel();
+      newestCollection.awaitReleased();
     }
     upkeep.close();
     recorder.giveUp();

@@ -211,11 +211,11 @@ final class StateFamily {
    * Deletes a range of rows, and drops the files that lie entirely within it. A dropped file may
    * have held tombstones for rows in other files, so the new tombstone covers the whole range.
    *
-   * <p>Unlike a write, this changes the files that a {@link BarrierCut} is about to record. It
-   * therefore waits for that cut.
+   * <p>Unlike a write, this changes the files that a {@link BarrierFiles} is about to record. It
+   * therefore waits for that collection.
    */
   void dropRange(byte[] from, byte[] until) {
-    pressure.awaitCut();
+    pressure.awaitCollection();
     deleteRange(from, until);
     try {
       db.deleteFilesInRanges(handle, List.of(from, until), false);

@@ -63,8 +63,8 @@ public final class StateInspector implements AutoCloseable {
 
   /** Returns whether a restored directory contains any keyed state. */
   public static boolean hasKeyedState(Path directory) throws IOException {
-    SmallRows.toFiles(directory);
-    return Files.isDirectory(directory.resolve(KeyedStateStore.DATABASE_DIRECTORY));
+    InMemoryOperatorState.rowsToFiles(directory);
+    return Files.isDirectory(directory.resolve(StateDirectories.DATABASE));
   }
 
   /**
@@ -74,9 +74,9 @@ public final class StateInspector implements AutoCloseable {
    */
   public static StateInspector open(Path directory) throws IOException {
     RocksLibrary.load();
-    SmallRows.toFiles(directory);
-    ChangelogReplay.apply(StateRescale.database(directory));
-    String path = directory.resolve(KeyedStateStore.DATABASE_DIRECTORY).toString();
+    InMemoryOperatorState.rowsToFiles(directory);
+    ChangelogReplay.apply(StateDirectories.database(directory));
+    String path = directory.resolve(StateDirectories.DATABASE).toString();
     DBOptions options = new DBOptions();
     try (Options listing = new Options();
         ColumnFamilyOptions family = new ColumnFamilyOptions()) {

@@ -125,10 +125,12 @@ public final class StateRescale {
     KeyGroupRange wanted = request.settings().range();
     List<StatePart> overlapping = overlapping(request);
     for (StatePart part : overlapping) {
-      SmallRows.toFiles(part.directory());
+      InMemoryOperatorState.rowsToFiles(part.directory());
     }
     List<StatePart> keyed =
-        overlapping.stream().filter(part -> Files.exists(database(part.directory()))).toList();
+        overlapping.stream()
+            .filter(part -> Files.exists(StateDirectories.database(part.directory())))
+            .toList();
     if (!keyed.isEmpty()) {
       checkCoverage(overlapping, wanted);
     }
@@ -155,12 +157,14 @@ public final class StateRescale {
    * that earlier snapshots uploaded, so the next snapshot does not have to upload them again.
    */
   private static void takeOver(StatePart part, RescaleRequest request) throws IOException {
-    Files.move(database(part.directory()), database(request.target()));
+    Files.move(
+        StateDirectories.database(part.directory()), StateDirectories.database(request.target()));
     new LocalSnapshot(request.target(), listedFiles(part)).writeList();
     if (!KeyGroups.common(part.range(), request.settings().range()).equals(part.range())) {
       try (StateDatabase database =
-          StateDatabase.openWithoutCompaction(database(request.target()), request.settings())) {
-        new FamilyCut(database).keepOnly(request.settings().range());
+          StateDatabase.openWithoutCompaction(
+              StateDirectories.database(request.target()), request.settings())) {
+        new FamilyTrim(database).keepOnly(request.settings().range());
         database.flush();
       } catch (RocksDBException e) {
         throw failed(request, e);
@@ -178,7 +182,7 @@ public final class StateRescale {
           "files cannot be linked into {}, copying the rows instead: {}",
           request.target(),
           e.getMessage());
-      deleteAll(database(request.target()));
+      StateDirectories.deleteAll(StateDirectories.database(request.target()));
       try {
         RowCopy.move(parts, request);
       } catch (RocksDBException again) {
@@ -214,9 +218,10 @@ public final class StateRescale {
       }
     }
     List<SnapshotFile> renamed = new ArrayList<>();
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(database(target))) {
+    try (DirectoryStream<Path> files =
+        Files.newDirectoryStream(StateDirectories.database(target))) {
       for (Path file : files) {
-        String name = KeyedStateStore.DATABASE_DIRECTORY + "/" + file.getFileName();
+        String name = StateDirectories.DATABASE + "/" + file.getFileName();
         inode(file).map(byInode::get).ifPresent(old -> renamed.add(old.renamedTo(name)));
       }
     }
@@ -235,22 +240,6 @@ public final class StateRescale {
         throw new IOException(
             "cannot assemble the rescaled state in " + target + ": it is not empty");
       }
-    }
-  }
-
-  static Path database(Path directory) {
-    return directory.resolve(KeyedStateStore.DATABASE_DIRECTORY);
-  }
-
-  static void deleteAll(Path directory) throws IOException {
-    List<Path> all = new ArrayList<>();
-    if (Files.exists(directory)) {
-      try (Stream<Path> walk = Files.walk(directory)) {
-        walk.forEach(all::add);
-      }
-    }
-    for (int i = all.size() - 1; i >= 0; i--) {
-      Files.delete(all.get(i));
     }
   }
 

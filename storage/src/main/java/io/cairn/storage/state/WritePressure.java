@@ -18,10 +18,11 @@ import org.rocksdb.RocksDBException;
  * disk may be full.
  *
  * <p>The second purpose is to keep writes that were made after a checkpoint barrier out of the
- * snapshot. At the barrier, a {@link BarrierCut}, or <i>cut</i>, begins to wait until the earlier
- * writes are in files. The cut is <i>captured</i> once it has recorded the list of those files.
- * Until then, no memtable is frozen, and newer writes accumulate in memory. If a memtable reaches
- * {@link #MAX_BYTES} or the budget is exceeded, the writing thread waits until the cut is captured.
+ * snapshot. At the barrier, a {@link BarrierFiles}, or <i>collection</i>, begins to wait until the
+ * earlier writes are in files. The collection is <i>captured</i> once it has recorded the list of
+ * those files. Until then, no memtable is frozen, and newer writes accumulate in memory. If a
+ * memtable reaches {@link #MAX_BYTES} or the budget is exceeded, the writing thread waits until the
+ * collection is captured.
  */
 final class WritePressure {
 
@@ -38,8 +39,8 @@ final class WritePressure {
   private static final long MIN_BYTES = 4L << 20;
 
   /**
-   * The maximum size of a memtable. It applies even while a cut has not been captured yet. At a
-   * write rate of 32 MiB/s, a memtable of this size can absorb one second of writes.
+   * The maximum size of a memtable. It applies even while a collection has not been captured yet.
+   * At a write rate of 32 MiB/s, a memtable of this size can absorb one second of writes.
    */
   static final long MAX_BYTES = 32L << 20;
 
@@ -60,7 +61,7 @@ final class WritePressure {
   private final Memtables memtables;
   private long uncheckedBytes;
   private long reportedBytes;
-  private @Nullable BarrierCut cut;
+  private @Nullable BarrierFiles collection;
   private long waitedNanos;
 
   WritePressure(StateResources resources, Memtables memtables) {
@@ -68,9 +69,9 @@ final class WritePressure {
     this.memtables = memtables;
   }
 
-  /** Keeps later writes from being flushed until the given cut has been captured. */
-  void keepApart(BarrierCut taken) {
-    cut = taken;
+  /** Keeps later writes from being flushed until the given collection has been captured. */
+  void keepApart(BarrierFiles taken) {
+    collection = taken;
   }
 
   /**
@@ -95,25 +96,25 @@ final class WritePressure {
   }
 
   /**
-   * Waits until the running cut, if any, has been captured. Operations that change the database's
-   * files directly must call this first.
+   * Waits until the running collection, if any, has been captured. Operations that change the
+   * database's files directly must call this first.
    */
-  void awaitCut() {
-    if (cut != null) {
+  void awaitCollection() {
+    if (collection != null) {
       long begun = System.nanoTime();
       try {
-        cut.awaitCaptured();
+        collection.awaitCaptured();
         waitedNanos += System.nanoTime() - begun;
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         InterruptedIOException cause = new InterruptedIOException("waiting for a snapshot");
         throw new StateAccessException("cannot write keyed state", cause);
       }
-      cut = null;
+      collection = null;
     }
   }
 
-  /** Returns the total time that the task's thread has waited in {@link #awaitCut}. */
+  /** Returns the total time that the task's thread has waited in {@link #awaitCollection}. */
   long waitedNanos() {
     return waitedNanos;
   }
@@ -138,12 +139,12 @@ final class WritePressure {
       full = largest;
     }
     report(sum);
-    if (cut != null) {
+    if (collection != null) {
       boolean room = most + bytes < MAX_BYTES && !resources.areWriteBuffersOver();
-      if (room && !cut.isCaptured()) {
+      if (room && !collection.isCaptured()) {
         return;
       }
-      awaitCut();
+      awaitCollection();
     }
     if (resources.areWriteBuffersOver()) {
       memtables.flush();

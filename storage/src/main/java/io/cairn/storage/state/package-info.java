@@ -9,8 +9,8 @@
  * <p>A snapshot either flushes RocksDB, or adds the recent writes to an earlier flush. {@link
  * io.cairn.storage.state.Changelog} explains when and how. A snapshot is finished in the
  * background, so whatever changes RocksDB's files other than by a write must first wait for it,
- * with {@code WritePressure.awaitCut}. {@code StoreModelTest}, in the module state-reader, holds
- * all layers together against a plain model.
+ * with {@code WritePressure.awaitCollection}. {@code StoreModelTest}, in the module state-reader,
+ * holds all layers together against a plain model.
  *
  * <p>A call into RocksDB costs more than all other work for a record. Changes therefore wait in
  * these layers, which a snapshot flushes from the top down. {@code ObjectCache} and {@code

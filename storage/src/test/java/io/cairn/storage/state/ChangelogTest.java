@@ -237,7 +237,7 @@ class ChangelogTest {
   @Test
   void aChangelogThatCannotBeWrittenCostsAFlush() throws IOException {
     beginLogging();
-    StateRescale.deleteAll(directory.resolve("state/changelog"));
+    StateDirectories.deleteAll(directory.resolve("state/changelog"));
     checkpoint(20, 1);
     assertEquals(0, logBytes());
     checkpoint(20, 1);

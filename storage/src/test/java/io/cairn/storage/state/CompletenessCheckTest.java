@@ -77,7 +77,7 @@ class CompletenessCheckTest {
     Path snapshot = snapshot();
     CompletenessCheck.check(snapshot, "t/0");
 
-    StateRescale.deleteAll(StateRescale.database(snapshot));
+    StateDirectories.deleteAll(StateDirectories.database(snapshot));
     assertLacks("the state " + ARRAY, snapshot);
     Files.delete(snapshot.resolve(LocalSnapshot.TASK_STATE_FILE));
     assertLacks("its operator state", snapshot);

@@ -73,7 +73,7 @@ class RescaleUploadTest {
       task.store.snapshotLocal(newDirectory());
     }
     try (StateDatabase database =
-        StateDatabase.openWithoutCompaction(StateRescale.database(state), settings)) {
+        StateDatabase.openWithoutCompaction(StateDirectories.database(state), settings)) {
       List<String> flushed =
           SstFile.live(database.db(), "v").stream()
               .filter(file -> file.level() == 0)
@@ -151,7 +151,7 @@ class RescaleUploadTest {
     for (UploadedTask task : tasks) {
       try (StateDatabase database =
           StateDatabase.openWithoutCompaction(
-              StateRescale.database(restore(task.stored)), task.settings)) {
+              StateDirectories.database(restore(task.stored)), task.settings)) {
         if (FamilyClip.hasLeftovers(SstFile.live(database.db(), "v"), task.settings.range())) {
           return true;
         }

@@ -78,7 +78,7 @@ class SchemaChainPropertyTest {
       } catch (RuntimeException | AssertionError e) {
         throw new AssertionError("-Dcairn.seed=" + seed + ": " + e, e);
       }
-      StateRescale.deleteAll(home);
+      StateDirectories.deleteAll(home);
     }
   }
 

@@ -89,7 +89,7 @@ class StateAgeingTest {
     try (UploadedTask task = filled("old", settings, 30)) {
       Trees.copy(task.snapshot().directory(), directory.resolve("aged"));
     }
-    Path database = StateRescale.database(directory.resolve("aged"));
+    Path database = StateDirectories.database(directory.resolve("aged"));
     DatabaseOptions older =
         DatabaseOptions.of(settings, CompactionPicker.LEVELS, new RunLimits(false, 0));
     older.db().setMaxManifestFileSize(1L << 30);
@@ -192,7 +192,7 @@ class StateAgeingTest {
       long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
       while (database.db().getOptions(database.handle("v")).level0StopWritesTrigger() > 108) {
         assertTrue(System.nanoTime() - deadline < 0, "the usual limits have not returned");
-        database.cut().linkInto(directory.resolve("snapshot-" + ++snapshots));
+        database.collectFiles().linkInto(directory.resolve("snapshot-" + ++snapshots));
       }
       assertTrue(SstFile.live(database.db(), "v").stream().anyMatch(file -> file.level() > 0));
     }
@@ -211,7 +211,7 @@ class StateAgeingTest {
     long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
     while (true) {
       LocalSnapshot snapshot = store.snapshotLocal(directory.resolve("snapshot-" + ++snapshots));
-      StateRescale.deleteAll(snapshot.directory());
+      StateDirectories.deleteAll(snapshot.directory());
       if (wanted.test(snapshot)) {
         return;
       }

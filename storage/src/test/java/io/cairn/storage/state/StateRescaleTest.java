@@ -77,7 +77,7 @@ class StateRescaleTest {
       StateSettings half = StateSettings.of(resources, 1_000, i, 2);
       Path target = directory.resolve("b" + i);
       StateRescale.assemble(new RescaleRequest(target, half, i, 2, parts));
-      assertFalse(Files.exists(StateRescale.database(target)));
+      assertFalse(Files.exists(StateDirectories.database(target)));
       try (KeyedStateStore store = KeyedStateStore.open(target, half)) {
         ValueState<String> value = store.value("v", Serializers.string());
         assertEquals(owned(keys, half).size(), store.countKeys("v"));

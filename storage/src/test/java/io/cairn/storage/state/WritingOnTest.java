@@ -206,7 +206,7 @@ final class WritingOnTest {
           case "finish" -> pending.finish();
           case "cancel" -> pending.cancel();
           default -> {
-            Files.createDirectory(target.resolve(KeyedStateStore.DATABASE_DIRECTORY));
+            Files.createDirectory(target.resolve(StateDirectories.DATABASE));
             assertThrows(IOException.class, pending::finish);
             assertFalse(Files.exists(target));
           }

@@ -86,7 +86,7 @@ public final class Agent implements AutoCloseable {
 
   private final AgentConfig config;
   private final OwnedResources resources;
-  private final CompletableFuture<AgentSessionListener.AgentEnd> ended = new CompletableFuture<>();
+  private final CompletableFuture<AgentEnd> ended = new CompletableFuture<>();
   private final EssentialThreads essential = new EssentialThreads();
   private final OwnHealth health = new OwnHealth(essential);
   private final AgentThread thread;
@@ -429,7 +429,7 @@ public final class Agent implements AutoCloseable {
   }
 
   /** Returns a future that completes with an exit code and a reason when the agent must exit. */
-  CompletableFuture<AgentSessionListener.AgentEnd> ended() {
+  CompletableFuture<AgentEnd> ended() {
     return ended;
   }
 
@@ -440,7 +440,7 @@ public final class Agent implements AutoCloseable {
     var line =
         task == null ? log.atError() : log.atError().addKeyValue(LogFields.JOB, task.jobId());
     line.log("this agent restarts, because {}", why);
-    var end = new AgentSessionListener.AgentEnd(ExitCode.NEEDS_RESTART, why);
+    var end = new AgentEnd(ExitCode.NEEDS_RESTART, why);
     // No supervisor limits this stop, and the task may hold a lock that a step needs.
     long seconds = Math.max(config.stopTimeout().toSeconds(), AgentShutdown.LAST_STEPS.toSeconds());
     var unused = ended.completeOnTimeout(end, seconds, TimeUnit.SECONDS);

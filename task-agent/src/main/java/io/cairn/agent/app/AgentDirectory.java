@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * history.jsonl   the event history
  * jars/           the jars of jobs and their libraries, by SHA-256
  * last-run        what tells the next process how this one has ended
- * snapshots/      local snapshots and their journal
+ * snapshots/      local snapshots and their receipt
  * work/           the state of running tasks, which is deleted at the next start
  * </pre>
  *
@@ -112,13 +112,13 @@ final class AgentDirectory implements AutoCloseable {
    *
    * @param ends is told if another process has taken the directory while it had no lock
    */
-  Repeated.Running watch(KnownCluster cluster, Consumer<AgentSessionListener.AgentEnd> ends) {
+  Repeated.Running watch(KnownCluster cluster, Consumer<AgentEnd> ends) {
     return new Repeated("watch the data directory", () -> repair(cluster, ends))
         .start("directory-watch", LOOK_MILLIS, LOOK_MILLIS);
   }
 
   /** Makes the lock and the identity again if they are gone. */
-  void repair(KnownCluster cluster, Consumer<AgentSessionListener.AgentEnd> ends) {
+  void repair(KnownCluster cluster, Consumer<AgentEnd> ends) {
     try {
       if (channel != null && !(Files.exists(lockFile()) && lockKey().equals(lockedKey))) {
         replaceLock(lock());
@@ -132,8 +132,7 @@ final class AgentDirectory implements AutoCloseable {
       }
     } catch (InUseException e) {
       ends.accept(
-          new AgentSessionListener.AgentEnd(
-              ExitCode.USAGE, "its lock file has been deleted, and " + e.getMessage()));
+          new AgentEnd(ExitCode.USAGE, "its lock file has been deleted, and " + e.getMessage()));
     } catch (IOException e) {
       log.debug("cannot repair {}: {}", root, e.toString()); // The probe reports a failing disk.
     }

@@ -46,7 +46,7 @@ public final class AgentMain {
                 + " metrics="
                 + agent.metricsAddress());
         agent.warmUp();
-        AgentSessionListener.AgentEnd end = agent.ended().get();
+        AgentEnd end = agent.ended().get();
         LastLine.print("agent " + config.id() + " ends: " + end.reason());
         if (end.exitCode() == ExitCode.NEEDS_RESTART) {
           // A job's shutdown hooks might wait for the task that does not end.

@@ -102,13 +102,6 @@ final class AgentSessionListener implements SessionListener {
   private volatile boolean registered;
 
   /**
-   * Why the process must exit.
-   *
-   * @param reason one human-readable line
-   */
-  record AgentEnd(int exitCode, String reason) {}
-
-  /**
    * Creates the listener.
    *
    * @param end is called when a coordinator refuses this agent for good
@@ -142,7 +135,7 @@ final class AgentSessionListener implements SessionListener {
     this.watched = services.runtime().metrics().watched();
     this.clients = services.clients();
     this.diagnostics = services.diagnostics();
-    this.questions = new JobQuestions(services.jars(), VersionCheck.on(services));
+    this.questions = new JobQuestions(services.jars(), services.newVersionCheck());
     this.copier = services.copier();
     this.workers = services.workers();
     this.prefetch =

@@ -153,7 +153,7 @@ final class AttemptPreparation {
           var unused =
               services
                   .restorer()
-                  .restore(cut(deploy.getJobId()), task, id + "/" + instance, from, target);
+                  .restore(origin(deploy.getJobId()), task, id + "/" + instance, from, target);
         };
     return Optional.of(
         new CopiedSnapshots(
@@ -272,7 +272,7 @@ final class AttemptPreparation {
       long begun = System.nanoTime();
       RestoreResult result =
           restorer.restore(
-              cut(task.jobId()), numberThen, task.name(), from, directories.state(task.task()));
+              origin(task.jobId()), numberThen, task.name(), from, directories.state(task.task()));
       services
           .meters()
           .restored(System.nanoTime() - begun, result.fetchedBytes(), result.reusedBytes());
@@ -301,7 +301,7 @@ final class AttemptPreparation {
     try {
       long checkpoint = deploy.getRestoreCheckpoint();
       List<StoredSnapshot> old =
-          operators.restore(cut(task.jobId()), task, restore, directories.state(task.task()));
+          operators.restore(origin(task.jobId()), task, restore, directories.state(task.task()));
       if (deploy.getRestoreRoot().isEmpty()) {
         // As in an ordinary restore, the files of a savepoint are never reused.
         services
@@ -328,9 +328,9 @@ final class AttemptPreparation {
             e instanceof CorruptSnapshotException ? deploy.getRestoreCheckpoint() : 0));
   }
 
-  private TaskRestorer.Cut cut(long jobId) {
+  private TaskRestorer.Origin origin(long jobId) {
     String root = deploy.getRestoreRoot();
-    return new TaskRestorer.Cut(
+    return new TaskRestorer.Origin(
         jobId,
         deploy.getRestoreCheckpoint(),
         root.isEmpty() ? JobPaths.root(jobId) : root,

@@ -49,4 +49,12 @@ record HostServices(
   String agentId() {
     return runtime.agentId();
   }
+
+  /** Returns a check of new versions that runs on this agent. */
+  VersionCheck newVersionCheck() {
+    return new VersionCheck(
+        new VersionCheck.Surroundings(
+            jars.store(), runtime.stateResources(), runtime.hadoopSettings(), work),
+        VersionCheck.PATIENCE);
+  }
 }

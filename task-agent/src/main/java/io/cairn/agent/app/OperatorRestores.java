@@ -35,7 +35,7 @@ final class OperatorRestores {
    * @throws IOException if a snapshot cannot be read or its state cannot be redistributed
    */
   List<StoredSnapshot> restore(
-      TaskRestorer.Cut cut, HostedTask task, OperatorRestore restore, Path target)
+      TaskRestorer.Origin origin, HostedTask task, OperatorRestore restore, Path target)
       throws IOException {
     JobPlan plan = definition.plan();
     JobPlan.Node node = plan.nodes().get(plan.indexOf(task.operator()));
@@ -56,7 +56,7 @@ final class OperatorRestores {
             .restorer()
             .rescale(
                 new RescaledTask(
-                    cut,
+                    origin,
                     task.name(),
                     new StateSettings(services.runtime().stateResources(), plan.keyGroups(), now),
                     task.instance(),

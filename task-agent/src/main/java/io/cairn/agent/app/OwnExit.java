@@ -1,6 +1,5 @@
 package io.cairn.agent.app;
 
-import io.cairn.agent.app.AgentSessionListener.AgentEnd;
 import io.cairn.process.Daemons;
 import io.cairn.process.ExitCode;
 import io.cairn.protocol.v1.ExitAnswer;

@@ -1,7 +1,6 @@
 package io.cairn.agent.app;
 
 import io.cairn.agent.channel.DataAddress;
-import io.cairn.agent.runtime.RuntimeServices;
 import io.cairn.agent.runtime.TaskFailure;
 import io.cairn.agent.snapshot.Directories;
 import io.cairn.agent.snapshot.SnapshotHandles;
@@ -61,7 +60,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class VersionCheck {
   /** This is longer than the connectors wait for a server, so that they can say what is wrong. */
-  private static final Duration PATIENCE = Duration.ofSeconds(35);
+  static final Duration PATIENCE = Duration.ofSeconds(35);
 
   /** The most operators that are checked at once. It also limits the threads that may hang. */
   private static final int THREADS = 8;
@@ -100,18 +99,6 @@ final class VersionCheck {
     this.host = host;
     this.patience = patience;
     threads.allowCoreThreadTimeOut(true);
-  }
-
-  /** Returns the checker of an agent. */
-  static VersionCheck on(HostServices services) {
-    RuntimeServices runtime = services.runtime();
-    return new VersionCheck(
-        new Surroundings(
-            services.jars().store(),
-            runtime.stateResources(),
-            runtime.hadoopSettings(),
-            services.work()),
-        PATIENCE);
   }
 
   /**

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class WorkerPool extends ThreadPoolExecutor {
 
   /**
-   * The maximum number of queued work items. This is ample for the deletions and journal writes of
+   * The maximum number of queued work items. This is ample for the deletions and receipt writes of
    * 1,000 tasks over several checkpoints.
    */
   private static final int MAX_WAITING = 16_384;

@@ -223,7 +223,7 @@ final class Snapshotter implements TaskSnapshots {
         listener.declined(
             task,
             snapshot.checkpointId(),
-            "its local snapshot cannot be journalled: " + OneLine.of(e));
+            "its local snapshot cannot get its receipt: " + OneLine.of(e));
       }
     }
   }

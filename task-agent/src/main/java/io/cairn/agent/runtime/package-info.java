@@ -4,7 +4,7 @@
  * io.cairn.agent.runtime.ChainInbox}.
  *
  * <p>This package knows the job API, the channels and the local state store. It must not know the
- * coordinators, uploads or the snapshot journal. The code that starts an attempt receives the
+ * coordinators, uploads or the snapshot receipt. The code that starts an attempt receives the
  * attempt's events through {@link io.cairn.agent.runtime.TaskListener}, and passes the
  * coordinators' decisions to the attempt as {@link io.cairn.agent.runtime.Orders}.
  *

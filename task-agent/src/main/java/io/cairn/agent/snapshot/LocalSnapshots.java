@@ -29,15 +29,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages the snapshots on this agent's disk and their journal:
+ * Manages the snapshots on this agent's disk and their receipt:
  *
  * <pre>
  * snapshots/job-7/task-3/c31-a2/           the snapshot for checkpoint 31, taken by attempt 2
- * snapshots/job-7/task-3/c31-a2.journal    exists once the snapshot is complete
+ * snapshots/job-7/task-3/c31-a2.receipt    exists once the snapshot is complete
  * </pre>
  *
  * <p>Small snapshots are in files that several tasks share; see {@link SmallSnapshots}. A directory
- * without a journal file is left over from a crash, and is deleted when the agent starts. This
+ * without a receipt file is left over from a crash, and is deleted when the agent starts. This
  * class is thread-safe.
  *
  * <p>What is recorded survives a kill of the process. Only {@link #sync} makes it survive a power
@@ -46,10 +46,10 @@ import org.slf4j.LoggerFactory;
 public final class LocalSnapshots {
 
   private static final Logger log = LoggerFactory.getLogger(LocalSnapshots.class);
-  private static final String JOURNAL = ".journal";
+  private static final String RECEIPT = ".journal";
 
   private final Path root;
-  private final ConcurrentMap<SnapshotId, JournalEntry> entries = new ConcurrentHashMap<>();
+  private final ConcurrentMap<SnapshotId, Receipt> entries = new ConcurrentHashMap<>();
 
   /** The files of the snapshots that have a directory. */
   private final ConcurrentMap<SnapshotId, LocalFiles> files = new ConcurrentHashMap<>();
@@ -64,7 +64,7 @@ public final class LocalSnapshots {
     this.small = new SmallSnapshots(root);
   }
 
-  /** Reads the journal, and deletes all snapshots that it does not list. */
+  /** Reads the receipt, and deletes all snapshots that it does not list. */
   public static LocalSnapshots open(Path root) throws IOException {
     Files.createDirectories(root);
     LocalSnapshots snapshots = new LocalSnapshots(root);
@@ -83,39 +83,39 @@ public final class LocalSnapshots {
 
   private void take(SmallSnapshots.Found found) {
     SnapshotId id = found.id();
-    entries.put(id, new JournalEntry(id, directoryOf(id), found.handle(), found.place()));
+    entries.put(id, new Receipt(id, directoryOf(id), found.handle(), found.place()));
   }
 
   private void readTask(Path taskDirectory) throws IOException {
     for (Path child : children(taskDirectory)) {
       String name = String.valueOf(child.getFileName());
-      if (name.endsWith(JOURNAL)) {
-        String of = name.substring(0, name.length() - JOURNAL.length());
+      if (name.endsWith(RECEIPT)) {
+        String of = name.substring(0, name.length() - RECEIPT.length());
         readEntry(child, taskDirectory.resolve(of));
-      } else if (!Files.exists(journalOf(child))) {
+      } else if (!Files.exists(receiptOf(child))) {
         Directories.delete(child);
       }
     }
   }
 
-  private void readEntry(Path journal, Path directory) throws IOException {
+  private void readEntry(Path receipt, Path directory) throws IOException {
     try {
-      JournalEntry entry = JournalEntry.read(journal, directory);
+      Receipt entry = Receipt.read(receipt, directory);
       if (Files.isDirectory(directory) && directory.equals(directoryOf(entry.id()))) {
         entries.put(entry.id(), entry);
         files.put(entry.id(), LocalFiles.ofSnapshot(directory, false));
         return;
       }
       log.warn(
-          "the journal file {} does not match the snapshot {}; both are deleted",
-          journal,
+          "the receipt file {} does not match the snapshot {}; both are deleted",
+          receipt,
           directory);
     } catch (IOException e) {
       log.warn(
           "a local snapshot is dropped; a restore will use the blob store instead: {}",
           e.getMessage());
     }
-    Files.deleteIfExists(journal);
+    Files.deleteIfExists(receipt);
     Directories.delete(directory);
   }
 
@@ -145,15 +145,14 @@ public final class LocalSnapshots {
       return;
     }
     var place = small.add(id, snapshot.content());
-    JournalEntry before =
-        entries.put(id, new JournalEntry(id, directoryOf(id), Optional.empty(), place));
+    Receipt before = entries.put(id, new Receipt(id, directoryOf(id), Optional.empty(), place));
     forget(before);
   }
 
   /** Records that a snapshot is complete in its directory. */
   void record(SnapshotId id) throws IOException {
-    JournalEntry entry = new JournalEntry(id, directoryOf(id), Optional.empty());
-    DurableFiles.replace(journalOf(entry.directory()), entry.seal());
+    Receipt entry = new Receipt(id, directoryOf(id), Optional.empty());
+    DurableFiles.replace(receiptOf(entry.directory()), entry.seal());
     files.put(id, LocalFiles.ofSnapshot(entry.directory(), true));
     entries.put(id, entry);
   }
@@ -172,13 +171,13 @@ public final class LocalSnapshots {
    * snapshot has been deleted.
    */
   public void recordHandle(SnapshotId id, SnapshotHandle handle) throws IOException {
-    JournalEntry entry = entries.get(id);
+    Receipt entry = entries.get(id);
     if (entry == null) {
       return;
     }
-    JournalEntry uploaded = entry.uploaded(handle);
+    Receipt uploaded = entry.uploaded(handle);
     if (entry.small() == null) {
-      DurableFiles.replace(journalOf(entry.directory()), uploaded.seal());
+      DurableFiles.replace(receiptOf(entry.directory()), uploaded.seal());
       // An inline handle contains the whole snapshot, which is already in the file.
     } else if (handle.getInline().isEmpty()) {
       small.addHandle(id, entry.small(), handle);
@@ -187,14 +186,14 @@ public final class LocalSnapshots {
   }
 
   /**
-   * Makes the snapshots of a checkpoint and their journal entries durable. It leaves out those that
+   * Makes the snapshots of a checkpoint and their receipts durable. It leaves out those that
    * continue a changelog, because the next checkpoint replaces them within a second.
    *
    * @throws java.nio.file.NoSuchFileException if they are deleted meanwhile
    */
   void sync(long jobId, long checkpointId) throws IOException {
-    Set<Path> journalsAndParents = new HashSet<>();
-    for (JournalEntry entry : entries.values()) {
+    Set<Path> receiptsAndParents = new HashSet<>();
+    for (Receipt entry : entries.values()) {
       if (entry.id().jobId() == jobId
           && entry.id().checkpointId() == checkpointId
           && !recyclers.containsKey(entry.id())) {
@@ -202,19 +201,19 @@ public final class LocalSnapshots {
         if (place == null) {
           entry.snapshot().sync();
         }
-        Path journal = place == null ? journalOf(entry.directory()) : place.path();
-        for (Path path = journal; path != null && path.startsWith(root); path = path.getParent()) {
-          journalsAndParents.add(path);
+        Path receipt = place == null ? receiptOf(entry.directory()) : place.path();
+        for (Path path = receipt; path != null && path.startsWith(root); path = path.getParent()) {
+          receiptsAndParents.add(path);
         }
       }
     }
-    for (Path path : journalsAndParents) {
+    for (Path path : receiptsAndParents) {
       DurableFiles.sync(path);
     }
   }
 
   /** Returns a task's snapshot for a checkpoint, if it is on this disk. */
-  public Optional<JournalEntry> find(long jobId, long checkpointId, int task) {
+  public Optional<Receipt> find(long jobId, long checkpointId, int task) {
     return entries.values().stream()
         .filter(e -> e.id().jobId() == jobId && e.id().task() == task)
         .filter(e -> e.id().checkpointId() == checkpointId)
@@ -250,8 +249,8 @@ public final class LocalSnapshots {
                 : ofSnapshot);
   }
 
-  /** Returns the journal's entry for a snapshot, if it is on this disk. */
-  Optional<JournalEntry> entry(SnapshotId id) {
+  /** Returns the receipt's entry for a snapshot, if it is on this disk. */
+  Optional<Receipt> entry(SnapshotId id) {
     return Optional.ofNullable(entries.get(id));
   }
 
@@ -268,11 +267,11 @@ public final class LocalSnapshots {
   }
 
   /**
-   * Deletes a snapshot. Its journal file is deleted first, so that a partly deleted directory is
+   * Deletes a snapshot. Its receipt file is deleted first, so that a partly deleted directory is
    * recognized as a leftover after a crash.
    */
   public void delete(SnapshotId id) {
-    JournalEntry entry = entries.remove(id);
+    Receipt entry = entries.remove(id);
     files.remove(id);
     SnapshotRecycler recycler = recyclers.remove(id);
     if (entry != null && entry.small() != null) {
@@ -281,7 +280,7 @@ public final class LocalSnapshots {
     }
     Path directory = directoryOf(id);
     try {
-      Files.deleteIfExists(journalOf(directory));
+      Files.deleteIfExists(receiptOf(directory));
       // A snapshot without a handle may have failed because one of its links is missing.
       if (recycler != null && entry != null && entry.handle().isPresent()) {
         recycler.recycle(StoredSnapshot.isOpenSegment(entry.handle().get().getSegment()));
@@ -319,7 +318,7 @@ public final class LocalSnapshots {
     }
   }
 
-  private void forget(@Nullable JournalEntry entry) {
+  private void forget(@Nullable Receipt entry) {
     if (entry != null && entry.small() != null) {
       small.drop(entry.small());
     }
@@ -335,8 +334,8 @@ public final class LocalSnapshots {
         .resolve("c" + id.checkpointId() + "-a" + id.attempt());
   }
 
-  private static Path journalOf(Path directory) {
-    return directory.resolveSibling(directory.getFileName() + JOURNAL);
+  private static Path receiptOf(Path directory) {
+    return directory.resolveSibling(directory.getFileName() + RECEIPT);
   }
 
   private static List<Path> children(Path directory) throws IOException {

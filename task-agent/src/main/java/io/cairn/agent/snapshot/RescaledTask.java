@@ -10,7 +10,7 @@ import java.util.List;
  * Describes the restore of a task whose operator had a different parallelism when the checkpoint
  * was taken.
  *
- * @param cut the checkpoint to restore
+ * @param origin the checkpoint to restore
  * @param name the task's name, as {@code operator/instance}
  * @param settings the settings of the state store, with the key groups that the task owns now
  * @param instance the task's index among its operator's tasks now
@@ -20,7 +20,7 @@ import java.util.List;
  *     temporary directory for the old state is created beside it
  */
 public record RescaledTask(
-    TaskRestorer.Cut cut,
+    TaskRestorer.Origin origin,
     String name,
     StateSettings settings,
     int instance,

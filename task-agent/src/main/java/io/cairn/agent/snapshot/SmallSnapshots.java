@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * them durable. For checkpoint 31 and attempt 2, the file is:
  *
  * <pre>
- * snapshots/job-7/c31-a2.0.journal
+ * snapshots/job-7/c31-a2.0.receipt
  * </pre>
  *
  * <p>The last number in the name is a sequence number. It is needed because a new file is started
@@ -55,13 +55,13 @@ final class SmallSnapshots {
   private static final class File {
     private final Group group;
     private final int number;
-    private final GroupJournal journal;
+    private final GroupReceipts receipt;
     private int users;
 
-    File(Group group, int number, GroupJournal journal) {
+    File(Group group, int number, GroupReceipts receipt) {
       this.group = group;
       this.number = number;
-      this.journal = journal;
+      this.receipt = receipt;
     }
   }
 
@@ -78,13 +78,13 @@ final class SmallSnapshots {
     }
 
     Path path() {
-      return file.journal.path();
+      return file.receipt.path();
     }
 
     /** Reads the snapshot. A small snapshot consists only of its file {@code task-state}. */
     Bytes read() throws IOException {
-      byte[] bytes = file.journal.read(begin, length);
-      return SmallRecord.read(bytes, file.journal.path(), begin).content();
+      byte[] bytes = file.receipt.read(begin, length);
+      return SmallRecord.read(bytes, file.receipt.path(), begin).content();
     }
   }
 
@@ -97,7 +97,7 @@ final class SmallSnapshots {
     byte[] bytes = new SmallRecord(SmallRecord.Kind.SNAPSHOT, id, operatorState).encode();
     File file = acquire(id);
     try {
-      return new Place(file, file.journal.append(bytes), bytes.length);
+      return new Place(file, file.receipt.append(bytes), bytes.length);
     } catch (IOException | RuntimeException e) {
       release(file);
       throw e;
@@ -108,7 +108,7 @@ final class SmallSnapshots {
   void addHandle(SnapshotId id, Place place, SnapshotHandle handle) throws IOException {
     Bytes bytes = Bytes.copyOf(handle.toByteArray());
     var unused =
-        place.file.journal.append(new SmallRecord(SmallRecord.Kind.HANDLE, id, bytes).encode());
+        place.file.receipt.append(new SmallRecord(SmallRecord.Kind.HANDLE, id, bytes).encode());
   }
 
   /** Releases a snapshot that is no longer needed. */
@@ -119,12 +119,12 @@ final class SmallSnapshots {
   private synchronized File acquire(SnapshotId id) throws IOException {
     Group group = Group.of(id);
     File file = newest.get(group);
-    if (file == null || file.journal.hasFailed()) {
+    if (file == null || file.receipt.hasFailed()) {
       Path job = root.resolve("job-" + id.jobId());
       Files.createDirectories(job);
       int number = file == null ? 0 : file.number + 1;
       String name = "c" + id.checkpointId() + "-a" + id.attempt() + "." + number + ".journal";
-      file = new File(group, number, new GroupJournal(job.resolve(name), 0));
+      file = new File(group, number, new GroupReceipts(job.resolve(name), 0));
       newest.put(group, file);
     }
     file.users++;
@@ -137,9 +137,9 @@ final class SmallSnapshots {
     }
     newest.remove(file.group, file);
     try {
-      file.journal.delete();
+      file.receipt.delete();
     } catch (IOException e) {
-      log.warn("cannot delete {}: {}", file.journal.path(), OneLine.of(e));
+      log.warn("cannot delete {}: {}", file.receipt.path(), OneLine.of(e));
     }
   }
 
@@ -212,7 +212,7 @@ final class SmallSnapshots {
                   Long.parseLong(name.group(3)),
                   Long.parseLong(name.group(2))),
               Integer.parseInt(name.group(4)),
-              new GroupJournal(path, end))
+              new GroupReceipts(path, end))
           : null;
     } catch (NumberFormatException e) {
       return null; // this class never gives a file such a name

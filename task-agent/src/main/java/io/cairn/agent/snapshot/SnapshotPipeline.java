@@ -39,14 +39,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes over each snapshot once it is complete on this machine. The pipeline records the snapshot
- * in the local journal, and reports to the coordinators that it is on this disk. It then uploads
- * the snapshot and sends the checkpoint ack. A snapshot takes these forms, in this order:
+ * in a receipt, and reports to the coordinators that it is on this disk. It then uploads the
+ * snapshot and sends the checkpoint ack. A snapshot takes these forms, in this order:
  *
  * <ol>
  *   <li>{@link PendingSnapshot} is the state as it was at the barrier, while the task continues.
  *   <li>{@link LocalSnapshot} is that state in files on this disk, or in memory if it is small.
  *   <li>{@link TaskSnapshot} adds the measurements, and is passed to {@link #taken}.
- *   <li>{@link JournalEntry} lets the next process of this agent find the snapshot.
+ *   <li>{@link Receipt} lets the next process of this agent find the snapshot.
  *   <li>{@link StoredSnapshot} is its location in the blob store. Later snapshots may build on it.
  *   <li>{@link SnapshotHandle}, or handle, is the form in which the ack, the Raft log and the
  *       checkpoint's metadata hold that location.
@@ -57,7 +57,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The threads that finish local snapshots call {@link #taken}. Unless noted otherwise, the other
  * methods must be called by the agent's decision thread, which owns this object's state. The worker
- * pool runs the deletions, and the journal writes that follow an upload.
+ * pool runs the deletions, and the receipt writes that follow an upload.
  */
 public final class SnapshotPipeline {
 
@@ -77,7 +77,9 @@ public final class SnapshotPipeline {
 
   private final Map<SnapshotId, Upload> uploads = new LinkedHashMap<>();
 
-  /** The number of snapshots that are being journalled and are not yet in {@link #uploads}. */
+  /**
+   * The number of snapshots that are getting their receipts and are not yet in {@link #uploads}.
+   */
   private final AtomicInteger beingTaken = new AtomicInteger();
 
   /**
@@ -102,7 +104,7 @@ public final class SnapshotPipeline {
     this.completedSnapshots = new CompletedSnapshots(local, workers);
     for (SnapshotId any : local.oneOfEachJob()) {
       for (SnapshotId id : local.ofJob(any.jobId())) {
-        Optional<SnapshotHandle> handle = local.entry(id).flatMap(JournalEntry::handle);
+        Optional<SnapshotHandle> handle = local.entry(id).flatMap(Receipt::handle);
         job(id.jobId())
             .inherited(id, handle.map(SnapshotHandles::fromWire).map(Reusable::of).orElse(null));
       }
@@ -122,7 +124,7 @@ public final class SnapshotPipeline {
    * Takes over a snapshot that is complete on this disk, or is small and in memory.
    *
    * @param taskName the task's name, as {@code operator/instance}
-   * @throws IOException if the journal cannot be written; the snapshot then does not count
+   * @throws IOException if the receipt cannot be written; the snapshot then does not count
    */
   public void taken(SnapshotId id, String taskName, TaskSnapshot snapshot) throws IOException {
     Upload upload = new Upload(snapshot, taskName);
@@ -326,7 +328,7 @@ public final class SnapshotPipeline {
     workers.execute(
         () -> {
           try {
-            JournalEntry entry =
+            Receipt entry =
                 local.entry(id).orElseThrow(() -> new IOException("it has been deleted"));
             TaskSnapshot snapshot = new TaskSnapshot(id.checkpointId(), entry.snapshot(), 0, 0, 0);
             agentThread.execute(
@@ -418,7 +420,7 @@ public final class SnapshotPipeline {
     }
   }
 
-  /** Writes the handle to the journal, which must happen before the ack. This runs on a worker. */
+  /** Writes the handle to the receipt, which must happen before the ack. This runs on a worker. */
   private void finish(SnapshotId id, Upload upload, StoredSnapshot stored, Duration took)
       throws IOException {
     Failpoint.AFTER_UPLOAD.reached();

@@ -64,7 +64,7 @@ public final class TaskRestorer {
    *     it
    * @param ofOtherJob whether another job took the checkpoint; no local copy is used then
    */
-  public record Cut(long jobId, long checkpointId, String root, boolean ofOtherJob) {}
+  public record Origin(long jobId, long checkpointId, String root, boolean ofOtherJob) {}
 
   /**
    * Writes the files of a snapshot into a directory.
@@ -75,14 +75,15 @@ public final class TaskRestorer {
    * @throws IOException if the snapshot is intact neither locally nor in the blob store, or lacks a
    *     state that the task had; the message names the task, and the file or the state
    */
-  public RestoreResult restore(Cut cut, int task, String taskName, StoredSnapshot from, Path target)
+  public RestoreResult restore(
+      Origin origin, int task, String taskName, StoredSnapshot from, Path target)
       throws IOException {
-    RestoreResult result = fetch(cut, task, taskName, from, target);
+    RestoreResult result = fetch(origin, task, taskName, from, target);
     log.info(
         "restored {} of job-{} from checkpoint {}: {} bytes here, {} from the blob store",
         taskName,
-        cut.jobId(),
-        cut.checkpointId(),
+        origin.jobId(),
+        origin.checkpointId(),
         result.reusedBytes(),
         result.fetchedBytes());
     return result;
@@ -120,54 +121,56 @@ public final class TaskRestorer {
     log.info(
         "restored {} of job-{} from {} tasks in checkpoint {}: {} bytes",
         request.name(),
-        request.cut().jobId(),
+        request.origin().jobId(),
         request.old().size(),
-        request.cut().checkpointId(),
+        request.origin().checkpointId(),
         bytes);
     return bytes;
   }
 
   private long restorePart(RescaledTask request, RescaledTask.OldTask old, Path part)
       throws IOException {
-    Cut cut = request.cut();
+    Origin origin = request.origin();
     // The overlap of key groups matters even for an operator without keys, because a sink stores
     // its uncommitted output in key groups.
     if (!KeyGroups.overlap(old.keyGroups(), request.settings().range())) {
       operatorStates.restore(
-          new RestoreRequest(cut.root(), old.name(), old.snapshot(), part, null));
+          new RestoreRequest(origin.root(), old.name(), old.snapshot(), part, null));
       return 0;
     }
-    RestoreResult result = fetch(cut, old.task(), old.name(), old.snapshot(), part);
+    RestoreResult result = fetch(origin, old.task(), old.name(), old.snapshot(), part);
     return result.fetchedBytes() + result.reusedBytes();
   }
 
-  private RestoreResult fetch(Cut cut, int task, String taskName, StoredSnapshot from, Path target)
+  private RestoreResult fetch(
+      Origin origin, int task, String taskName, StoredSnapshot from, Path target)
       throws IOException {
-    RestoreResult result = fetchFiles(cut, task, taskName, from, target);
+    RestoreResult result = fetchFiles(origin, task, taskName, from, target);
     CompletenessCheck.check(target, taskName);
     return result;
   }
 
   private RestoreResult fetchFiles(
-      Cut cut, int task, String taskName, StoredSnapshot from, Path target) throws IOException {
+      Origin origin, int task, String taskName, StoredSnapshot from, Path target)
+      throws IOException {
     if (mirrors != null) {
-      mirrors.restoreBegins(cut.jobId());
+      mirrors.restoreBegins(origin.jobId());
     }
     try {
       return restore.restore(
-          new RestoreRequest(cut.root(), taskName, from, target, null),
-          localFiles(cut, task, taskName));
+          new RestoreRequest(origin.root(), taskName, from, target, null),
+          localFiles(origin, task, taskName));
     } catch (CorruptSnapshotException e) {
-      RestoreResult whole = wholeCopy(cut, task, target).orElseThrow(() -> e);
+      RestoreResult whole = wholeCopy(origin, task, target).orElseThrow(() -> e);
       log.warn(
           "{} of job-{} is restored from this disk alone: {}",
           taskName,
-          cut.jobId(),
+          origin.jobId(),
           e.getMessage());
       return whole;
     } finally {
       if (mirrors != null) {
-        mirrors.restoreEnds(cut.jobId());
+        mirrors.restoreEnds(origin.jobId());
       }
     }
   }
@@ -176,9 +179,11 @@ public final class TaskRestorer {
    * Restores the local copy alone, which may be intact although the copy in the blob store is
    * damaged.
    */
-  private Optional<RestoreResult> wholeCopy(Cut cut, int task, Path target) {
-    JournalEntry entry =
-        cut.ofOtherJob() ? null : local.find(cut.jobId(), cut.checkpointId(), task).orElse(null);
+  private Optional<RestoreResult> wholeCopy(Origin origin, int task, Path target) {
+    Receipt entry =
+        origin.ofOtherJob()
+            ? null
+            : local.find(origin.jobId(), origin.checkpointId(), task).orElse(null);
     if (entry == null) {
       return Optional.empty();
     }
@@ -191,18 +196,18 @@ public final class TaskRestorer {
     }
   }
 
-  private LocalFiles localFiles(Cut cut, int task, String taskName) {
-    if (cut.ofOtherJob()) {
+  private LocalFiles localFiles(Origin origin, int task, String taskName) {
+    if (origin.ofOtherJob()) {
       return LocalFiles.NONE;
     }
     List<LocalFiles> sources = new ArrayList<>();
     local
-        .find(cut.jobId(), cut.checkpointId(), task)
+        .find(origin.jobId(), origin.checkpointId(), task)
         .ifPresent(own -> sources.add(local.filesOf(own.id())));
     if (mirrors != null) {
-      sources.add(mirrors.filesOf(cut.jobId(), taskName.split("/", 2)[0]));
+      sources.add(mirrors.filesOf(origin.jobId(), taskName.split("/", 2)[0]));
     }
-    sources.add(local.filesOfJob(cut.jobId()));
+    sources.add(local.filesOfJob(origin.jobId()));
     return LocalFiles.firstOf(sources);
   }
 

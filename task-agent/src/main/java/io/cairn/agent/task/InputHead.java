@@ -32,7 +32,7 @@ final class InputHead implements Head {
   private final int task;
   private final Chain chain;
   private final ChainOutputs outputs;
-  private final Cutter cutter;
+  private final ChainSnapshots snapshots;
   private final ChainTime time;
   private final Consumer<@Nullable AligningTask> aligning;
   private final List<InputPort<?>> ports = new ArrayList<>();
@@ -72,7 +72,8 @@ final class InputHead implements Head {
    *
    * @param task the job-wide number of the chain's first task
    */
-  record Place(int task, Chain chain, ChainOutputs outputs, ChainTime time, Cutter cutter) {}
+  record Place(
+      int task, Chain chain, ChainOutputs outputs, ChainTime time, ChainSnapshots snapshots) {}
 
   InputHead(
       List<? extends ChainMachine.Input<?>> inputs,
@@ -84,7 +85,7 @@ final class InputHead implements Head {
     this.task = place.task();
     this.chain = place.chain();
     this.outputs = place.outputs();
-    this.cutter = place.cutter();
+    this.snapshots = place.snapshots();
     this.time = place.time();
     this.aligning = aligning;
     inputs.forEach(input -> ports.add(new InputPort<>(input)));
@@ -291,7 +292,7 @@ final class InputHead implements Head {
         bytes += each.records().length();
       }
       long nanos = before == 0 ? 0 : now - alignSinceNanos;
-      cutter.cut(barrier, new Alignment(nanos, before == 0 ? 0 : alignBytes, bytes), inFlight);
+      snapshots.cut(barrier, new Alignment(nanos, before == 0 ? 0 : alignBytes, bytes), inFlight);
     }
   }
 

@@ -22,7 +22,7 @@ final class SourceHead implements Head {
   private final Task stage;
   private final Chain chain;
   private final ChainOutputs outputs;
-  private final Cutter cutter;
+  private final ChainSnapshots snapshots;
   private final ChainTime time;
   private long lastTaken;
   private boolean pausing;
@@ -33,7 +33,7 @@ final class SourceHead implements Head {
     this.stage = stage;
     this.chain = place.chain();
     this.outputs = place.outputs();
-    this.cutter = place.cutter();
+    this.snapshots = place.snapshots();
     this.time = place.time();
   }
 
@@ -103,7 +103,7 @@ final class SourceHead implements Head {
           time.pass(now); // The final watermark must precede the final barrier.
         }
         source.report().barrierTaken(lastTaken);
-        cutter.cut(barrier, Alignment.NONE, List.of());
+        snapshots.cut(barrier, Alignment.NONE, List.of());
         if (barrier.halts()) {
           source.halt();
         }

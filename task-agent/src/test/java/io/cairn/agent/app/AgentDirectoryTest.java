@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Another program deletes the directory of a running agent. */
 final class AgentDirectoryTest {
   @TempDir private Path root;
-  private final List<AgentSessionListener.AgentEnd> ends = new ArrayList<>();
+  private final List<AgentEnd> ends = new ArrayList<>();
 
   @Test
   void theLockAndTheIdentityAreMadeAgain() throws IOException {

@@ -433,7 +433,7 @@ class AgentTest {
   }
 
   private long localSnapshots() {
-    return LocalJournals.count(directory.resolve("a1/snapshots"));
+    return LocalReceipts.count(directory.resolve("a1/snapshots"));
   }
 
   private static boolean isEmpty(Path path) {

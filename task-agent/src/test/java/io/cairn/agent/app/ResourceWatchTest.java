@@ -94,7 +94,7 @@ final class ResourceWatchTest {
   @Test
   void anAgentEndsEvenIfItLacksTheMeansToStopInGoodOrder() {
     OwnExit exit = new OwnExit(() -> 0);
-    var ended = new CompletableFuture<AgentSessionListener.AgentEnd>();
+    var ended = new CompletableFuture<AgentEnd>();
     exit.whenDue(
         reason -> {
           throw new OutOfMemoryError("unable to create native thread");
@@ -102,7 +102,6 @@ final class ResourceWatchTest {
         ended);
     exit.wishes(new OwnExit.Reason("no threads", null));
     exit.answered(ExitAnswer.EXIT_ANSWER_GRANTED);
-    assertEquals(
-        new AgentSessionListener.AgentEnd(ExitCode.NEEDS_RESTART, "no threads"), ended.join());
+    assertEquals(new AgentEnd(ExitCode.NEEDS_RESTART, "no threads"), ended.join());
   }
 }

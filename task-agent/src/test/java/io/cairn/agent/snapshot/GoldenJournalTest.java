@@ -44,13 +44,13 @@ class GoldenJournalTest {
     LocalSnapshots snapshots = open();
     assertEquals(5, snapshots.ofJob(JOB).size());
     for (int task = 0; task < 4; task++) {
-      JournalEntry entry = snapshots.find(JOB, SAVEPOINT, task).orElseThrow();
+      Receipt entry = snapshots.find(JOB, SAVEPOINT, task).orElseThrow();
       boolean counts = task == 1 || task == 2;
       assertEquals(counts, entry.handle().isPresent(), "a handle with the state is not noted");
       assertEquals(task != 1, entry.snapshot().isInMemory());
       assertWhole(entry.snapshot());
     }
-    JournalEntry waits = snapshots.find(JOB, SAVEPOINT + 1, 1).orElseThrow();
+    Receipt waits = snapshots.find(JOB, SAVEPOINT + 1, 1).orElseThrow();
     assertEquals(Optional.empty(), waits.handle());
     assertWhole(waits.snapshot());
   }

@@ -21,9 +21,9 @@ final class JournalFuzzTest {
     Path directory = Path.of("snapshot");
     try {
       Files.write(file, SealedBytes.seal("CRNJRNL1", out -> out.write(body)));
-      JournalEntry read = JournalEntry.read(file, directory);
+      Receipt read = Receipt.read(file, directory);
       Files.write(file, read.seal());
-      assertEquals(read, JournalEntry.read(file, directory));
+      assertEquals(read, Receipt.read(file, directory));
     } catch (CorruptSnapshotException corrupt) {
       assertTrue(corrupt.getMessage().contains(file.toString()), corrupt::getMessage);
     } finally {

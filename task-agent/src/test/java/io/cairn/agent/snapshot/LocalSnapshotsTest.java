@@ -35,8 +35,8 @@ class LocalSnapshotsTest {
     Path directory = take(ID);
     snapshots.record(ID);
     snapshots.recordHandle(ID, HANDLE);
-    JournalEntry found = LocalSnapshots.open(root).find(7, 31, 4).orElseThrow();
-    assertEquals(new JournalEntry(ID, directory, Optional.of(HANDLE)), found);
+    Receipt found = LocalSnapshots.open(root).find(7, 31, 4).orElseThrow();
+    assertEquals(new Receipt(ID, directory, Optional.of(HANDLE)), found);
   }
 
   @Test

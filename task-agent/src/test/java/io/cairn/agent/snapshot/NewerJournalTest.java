@@ -26,7 +26,7 @@ class NewerJournalTest {
   void anEntry() throws IOException {
     Path file = directory.resolve("a.journal");
     Files.write(file, SealedBytes.seal("CRNJRNL2", out -> out.writeInt(0)));
-    assertNewer("CRNJRNL2", () -> JournalEntry.read(file, directory));
+    assertNewer("CRNJRNL2", () -> Receipt.read(file, directory));
   }
 
   @Test

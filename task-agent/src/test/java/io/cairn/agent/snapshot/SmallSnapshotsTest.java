@@ -140,7 +140,7 @@ final class SmallSnapshotsTest {
 
   @Test
   void afterAFailedWriteTheNextOneGoesToAnotherFile() throws IOException {
-    GroupJournal journal = new GroupJournal(root.resolve("gone").resolve("x.journal"), 0);
+    GroupReceipts journal = new GroupReceipts(root.resolve("gone").resolve("x.journal"), 0);
     assertThrows(IOException.class, () -> journal.append(new byte[] {1}));
     assertTrue(journal.hasFailed());
     LocalSnapshots snapshots = LocalSnapshots.open(root);
@@ -196,7 +196,7 @@ final class SmallSnapshotsTest {
   }
 
   private static Bytes find(LocalSnapshots snapshots, SnapshotId id) throws IOException {
-    JournalEntry entry = snapshots.find(id.jobId(), id.checkpointId(), id.task()).orElseThrow();
+    Receipt entry = snapshots.find(id.jobId(), id.checkpointId(), id.task()).orElseThrow();
     LocalSnapshot found = entry.snapshot();
     assertEquals(1, found.files().size());
     return found.content();

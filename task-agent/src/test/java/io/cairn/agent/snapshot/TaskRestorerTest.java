@@ -67,7 +67,7 @@ class TaskRestorerTest {
       for (int i = 0; i < 3; i++) {
         StateSettings settings = StateSettings.of(resources, KEY_GROUPS, i, 3);
         Path target = root.resolve("new-" + i);
-        var cut = new TaskRestorer.Cut(7, 31, JobPaths.root(7), false);
+        var cut = new TaskRestorer.Origin(7, 31, JobPaths.root(7), false);
         long bytes =
             restorer.rescale(new RescaledTask(cut, "count/" + i, settings, i, 3, old, target));
         assertTrue(bytes > 0);
@@ -105,7 +105,7 @@ class TaskRestorerTest {
       blobs.deleteTree("jobs");
       TaskRestorer restorer =
           new TaskRestorer(LocalSnapshots.open(root.resolve("snapshots")), blobs);
-      var cut = new TaskRestorer.Cut(7, 31, JobPaths.root(7), false);
+      var cut = new TaskRestorer.Origin(7, 31, JobPaths.root(7), false);
       Path target = root.resolve("restored");
       RestoreResult result = restorer.restore(cut, 2, "count/2", stored, target);
       assertFalse(result.isStored(), "nothing can build on it");
@@ -193,7 +193,7 @@ class TaskRestorerTest {
           new TaskRestorer(LocalSnapshots.open(root.resolve("snapshots")), blobs);
       var rescaled =
           new RescaledTask(
-              new TaskRestorer.Cut(7, 32, JobPaths.root(7), false),
+              new TaskRestorer.Origin(7, 32, JobPaths.root(7), false),
               "count/1",
               StateSettings.of(resources, KEY_GROUPS, 1, 2),
               1,
@@ -212,7 +212,7 @@ class TaskRestorerTest {
 
   private long reused(TaskRestorer restorer, StoredSnapshot stored, String target)
       throws IOException {
-    var cut = new TaskRestorer.Cut(7, 31, JobPaths.root(7), false);
+    var cut = new TaskRestorer.Origin(7, 31, JobPaths.root(7), false);
     return restorer.restore(cut, 2, "count/0", stored, root.resolve(target)).reusedBytes();
   }
 

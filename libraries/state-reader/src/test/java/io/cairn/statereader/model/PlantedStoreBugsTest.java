@@ -74,7 +74,9 @@ class PlantedStoreBugsTest {
             "family.deleteRange(from.row(removed.first()),",
             "family.dropRange(from.row(0),");
     assertFound(
-        Walks.class, "it lacks blocks", edit(bug, "state/StateFamily", "pressure.awaitCut();", ""));
+        Walks.class,
+        "it lacks blocks",
+        edit(bug, "state/StateFamily", "pressure.awaitCollection();", ""));
   }
 
   @Test
@@ -126,7 +128,7 @@ class PlantedStoreBugsTest {
     assertFound(
         Walks.class,
         ANY_SYMPTOM,
-        edit("state/StateDatabase", "pressure.keepApart(newestCut);", ""));
+        edit("state/StateDatabase", "pressure.keepApart(newestCollection);", ""));
   }
 
   @Test
@@ -140,6 +142,6 @@ class PlantedStoreBugsTest {
   @Test
   void aRescaleDropsTheLastKeyGroup() throws Exception {
     assertFound(
-        Walks.class, "parallelism", edit("state/FamilyCut", "range.last() + 1", "range.last()"));
+        Walks.class, "parallelism", edit("state/FamilyTrim", "range.last() + 1", "range.last()"));
   }
 }

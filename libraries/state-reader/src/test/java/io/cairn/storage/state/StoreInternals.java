@@ -81,7 +81,7 @@ public final class StoreInternals {
 
   /** Deletes a directory, if it exists. */
   public static void delete(Path directory) throws IOException {
-    StateRescale.deleteAll(directory);
+    StateDirectories.deleteAll(directory);
   }
 
   private static long property(StateDatabase database, String name) {

@@ -208,14 +208,14 @@ public final class Compactor {
 
   /**
    * Tells that a snapshot begins. The task must not be reading, and the previous snapshot must have
-   * ended. The reads that other threads have begun must end before the snapshot's cut does.
+   * ended. The reads that other threads have begun must end before the snapshot's collection does.
    */
   public synchronized void barrier() {
     output.barrier();
     cutting.set(true);
   }
 
-  /** Tells that the snapshot's cut has ended in any way. Any thread may call this method. */
+  /** Tells that the snapshot's collection has ended in any way. Any thread may call this method. */
   public void cutEnded() {
     cutting.set(false);
     LockSupport.unpark(control);

@@ -19,7 +19,7 @@ import org.rocksdb.RocksDBException;
 /**
  * Removes the <i>leftovers</i> of a rescale from the files of a column family. These are the rows
  * of other tasks' key groups, and the range tombstones with which {@link
- * io.cairn.storage.state.FamilyCut} has hidden those rows. The leftovers must be gone before the
+ * io.cairn.storage.state.FamilyTrim} has hidden those rows. The leftovers must be gone before the
  * files can be combined with those of a neighbouring task.
  *
  * <p>RocksDB's own way to clip a column family rewrites the whole family. This class rewrites only

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class BareInputs {
   private final int task;
   private final Chain chain;
-  private final BareCutter cutter;
+  private final BareCutter snapshots;
   private final Consumer<@Nullable AligningTask> aligning;
   private final List<BarePort> ports = new ArrayList<>();
   private final BarrierAligner aligner;
@@ -75,12 +75,12 @@ final class BareInputs {
       List<InputChannel> channels,
       Chain chain,
       BareBacklog backlog,
-      BareCutter cutter,
+      BareCutter snapshots,
       Consumer<@Nullable AligningTask> aligning) {
     this.task = edges.task();
     this.chain = chain;
     this.backlog = backlog;
-    this.cutter = cutter;
+    this.snapshots = snapshots;
     this.aligning = aligning;
     for (InputChannel channel : channels) {
       ports.add(new BarePort(channel, edges.inputEdge(channel.key()), edges.sender(channel.key())));
@@ -300,7 +300,7 @@ final class BareInputs {
       }
       long stored = backlog.keep(unread);
       haltedAt = kind == BarrierKind.SUSPEND && (stored > 0 || !unread.isEmpty()) ? id : 0;
-      cutter.cut(id, kind, new Alignment(now - alignSinceNanos, alignBytes, stored));
+      snapshots.cut(id, kind, new Alignment(now - alignSinceNanos, alignBytes, stored));
     }
   }
 

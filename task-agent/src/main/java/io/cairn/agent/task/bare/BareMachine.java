@@ -82,7 +82,7 @@ public final class BareMachine implements Machine {
   /** Whether a source has reported the end of its input. */
   private boolean exhausted;
 
-  private @Nullable BareCut cutting;
+  private @Nullable BareCheckpoint cutting;
   private boolean draining;
   private boolean hasRoom = true;
 
@@ -375,8 +375,8 @@ public final class BareMachine implements Machine {
   private void cut(long checkpointId, BarrierKind kind, Alignment alignment) throws Exception {
     TaskSnapshots snapshots = host.snapshots();
     snapshots.reached(checkpointId);
-    var parts = new BareCut.Parts(context, outputs, snapshots, this::checkHealth);
-    BareCut cut = new BareCut(checkpointId, kind, alignment, parts);
+    var parts = new BareCheckpoint.Parts(context, outputs, snapshots, this::checkHealth);
+    BareCheckpoint cut = new BareCheckpoint(checkpointId, kind, alignment, parts);
     cutting = cut;
     operator.beforeBarrier(checkpointId, kind);
     cutting = null;

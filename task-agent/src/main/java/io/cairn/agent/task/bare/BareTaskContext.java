@@ -22,7 +22,7 @@ final class BareTaskContext implements BareContext {
   private final TaskIdentity identity;
   private final Parts parts;
   private final Runnable wake;
-  private final Supplier<@Nullable BareCut> cutting;
+  private final Supplier<@Nullable BareCheckpoint> cutting;
   private final boolean isRestoredAfterEnd;
 
   /** The parts of the task to which the operator's calls go. */
@@ -43,7 +43,7 @@ final class BareTaskContext implements BareContext {
       TaskIdentity identity,
       Parts parts,
       Runnable wake,
-      Supplier<@Nullable BareCut> cutting,
+      Supplier<@Nullable BareCheckpoint> cutting,
       boolean isRestoredAfterEnd) {
     this.identity = identity;
     this.parts = parts;

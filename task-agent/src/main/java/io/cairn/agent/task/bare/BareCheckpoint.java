@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
  * The barrier and the snapshot of one checkpoint in a bare operator's task. The operator may choose
  * the moment of each step, and the task takes the steps that the operator has left out.
  */
-final class BareCut {
+final class BareCheckpoint {
   private final long checkpointId;
   private final BarrierKind kind;
   private final Alignment alignment;
@@ -33,7 +33,7 @@ final class BareCut {
     void run() throws Exception;
   }
 
-  BareCut(long checkpointId, BarrierKind kind, Alignment alignment, Parts task) {
+  BareCheckpoint(long checkpointId, BarrierKind kind, Alignment alignment, Parts task) {
     this.checkpointId = checkpointId;
     this.kind = kind;
     this.alignment = alignment;

@@ -13,13 +13,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journal's entry for one local snapshot. The journal records which snapshots on this agent's
- * disk are complete, so that they can be found after a restart. The entry is stored in a small file
- * beside the snapshot's directory. The directory has its own list of files, which says who wrote
- * each file and gives its length and checksum. That list is written before the entry.
+ * Records that one snapshot on this agent's disk is complete, so that it can be found after a
+ * restart. The receipt is stored in a small file beside the snapshot's directory. The directory has
+ * its own list of files, which says who wrote each file and gives its length and checksum. That
+ * list is written before the receipt.
  *
- * <p>The entry is written before the task reports that it has a local snapshot. Before the
- * checkpoint ack is sent, the entry is rewritten to include the handle, which is the snapshot's
+ * <p>The receipt is written before the task reports that it has a local snapshot. Before the
+ * checkpoint ack is sent, the receipt is rewritten to include the handle, which is the snapshot's
  * location in the blob store. {@link CompletedSnapshots} syncs it later.
  *
  * <p>A small snapshot has no directory. It is stored with its entry in a file of {@link
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *     blob store
  * @param small the location of a small snapshot, or null if the snapshot is in its directory
  */
-public record JournalEntry(
+public record Receipt(
     SnapshotId id,
     Path directory,
     Optional<SnapshotHandle> handle,
@@ -44,23 +44,23 @@ public record JournalEntry(
    */
   private static final int MAX_HANDLE_BYTES = 1 << 20;
 
-  /** Creates the entry for a snapshot that is in a directory. */
-  JournalEntry(SnapshotId id, Path directory, Optional<SnapshotHandle> handle) {
+  /** Creates the receipt for a snapshot that is in a directory. */
+  Receipt(SnapshotId id, Path directory, Optional<SnapshotHandle> handle) {
     this(id, directory, handle, null);
   }
 
   /** Returns a copy of this entry with the handle of the uploaded snapshot. */
-  JournalEntry uploaded(SnapshotHandle as) {
-    return new JournalEntry(id, directory, Optional.of(as), small);
+  Receipt uploaded(SnapshotHandle as) {
+    return new Receipt(id, directory, Optional.of(as), small);
   }
 
   /**
    * Reads an entry from its file.
    *
-   * @param directory the directory of the snapshot that the entry describes
+   * @param directory the directory of the snapshot that the receipt describes
    * @throws io.cairn.storage.snapshot.CorruptSnapshotException if the file is damaged
    */
-  static JournalEntry read(Path file, Path directory) throws IOException {
+  static Receipt read(Path file, Path directory) throws IOException {
     SealedBytes.Origin origin = new SealedBytes.Origin(file.toString(), 0, "");
     return SealedBytes.unseal(
         MAGIC, Files.readAllBytes(file), origin, in -> readBody(in, directory));
@@ -88,7 +88,7 @@ public record JournalEntry(
     out.write(bytes);
   }
 
-  private static JournalEntry readBody(DataInputStream in, Path directory) throws IOException {
+  private static Receipt readBody(DataInputStream in, Path directory) throws IOException {
     SnapshotId id = new SnapshotId(in.readLong(), in.readLong(), in.readLong(), in.readInt());
     int length = in.readInt();
     if (length < 0 || length > MAX_HANDLE_BYTES) {
@@ -99,7 +99,7 @@ public record JournalEntry(
       throw new IOException(
           "a snapshot handle has only " + bytes.length + " bytes instead of " + length);
     }
-    return new JournalEntry(
+    return new Receipt(
         id,
         directory,
         length == 0 ? Optional.empty() : Optional.of(SnapshotHandle.parseFrom(bytes)));

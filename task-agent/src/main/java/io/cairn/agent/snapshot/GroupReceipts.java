@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The file is not accessed through a {@code FileChannel}, because an interrupt of one thread
  * would close the channel for all threads.
  */
-final class GroupJournal {
+final class GroupReceipts {
 
   private final Path path;
 
@@ -26,10 +26,10 @@ final class GroupJournal {
   private boolean deleted;
 
   /**
-   * Creates a journal that continues an existing file. It keeps the first {@code end} bytes,
+   * Creates a receipt that continues an existing file. It keeps the first {@code end} bytes,
    * discards the rest, and appends from there. An {@code end} of 0 starts a new file.
    */
-  GroupJournal(Path path, long end) {
+  GroupReceipts(Path path, long end) {
     this.path = path;
     this.end = end;
   }

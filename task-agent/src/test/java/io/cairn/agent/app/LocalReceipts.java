@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /** Counts the snapshots that an agent's journals name, from beside it. */
-final class LocalJournals {
+final class LocalReceipts {
 
-  private LocalJournals() {}
+  private LocalReceipts() {}
 
   /** The snapshots below a directory; -1: something is being deleted. */
   static long count(Path snapshots) {

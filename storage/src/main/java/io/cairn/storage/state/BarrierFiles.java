@@ -26,25 +26,25 @@ import org.rocksdb.WriteOptions;
 
 /**
  * Produces a set of files with exactly the content that a RocksDB database had at a checkpoint
- * barrier. One such operation is called a <i>cut</i>.
+ * barrier. One such operation is called a <i>collection</i>.
  *
  * <p>At the barrier, the task's thread freezes the memtables, so that later writes go to new
  * memtables. Another thread then waits until RocksDB has flushed the frozen memtables, and
  * hard-links the database's files into the snapshot directory.
  *
- * <p>The cut is <i>captured</i> once it has recorded the list of RocksDB's live files and the
- * current length of RocksDB's manifest file. Until then, {@link WritePressure} prevents RocksDB
- * from flushing the writes that were made after the barrier. Once the cut is captured, flushing
- * those writes is safe for two reasons. RocksDB only appends to a manifest, so the recorded part
- * does not change. Also, file deletion stays disabled until the recorded files have been linked.
- * That keeps the recorded manifest too, even if RocksDB begins a new one meanwhile.
+ * <p>The collection is <i>captured</i> once it has recorded the list of RocksDB's live files and
+ * the current length of RocksDB's manifest file. Until then, {@link WritePressure} prevents RocksDB
+ * from flushing the writes that were made after the barrier. Once the collection is captured,
+ * flushing those writes is safe for two reasons. RocksDB only appends to a manifest, so the
+ * recorded part does not change. Also, file deletion stays disabled until the recorded files have
+ * been linked. That keeps the recorded manifest too, even if RocksDB begins a new one meanwhile.
  *
  * <p>RocksDB's own checkpoint feature is not suitable. It flushes all memtables first, so it would
  * include writes made after the barrier.
  *
  * <p>{@link #linkInto} may be called only once. The other methods are thread-safe.
  */
-final class BarrierCut {
+final class BarrierFiles {
 
   /**
    * The interval for polling whether the flush has ended. Polling avoids the need for a callback
@@ -56,8 +56,9 @@ final class BarrierCut {
   private static final int POLLS_PER_PROBE = 64;
 
   /**
-   * The maximum number of attempts to capture the cut. Each attempt makes two calls to RocksDB. If
-   * a compaction ends between these calls, their results disagree and the attempt is repeated.
+   * The maximum number of attempts to capture the collection. Each attempt makes two calls to
+   * RocksDB. If a compaction ends between these calls, their results disagree and the attempt is
+   * repeated.
    */
   private static final int MAX_CAPTURE_ATTEMPTS = 16;
 
@@ -81,7 +82,7 @@ final class BarrierCut {
 
   private volatile long flushNanos;
 
-  /** Work that begins when the memtables have been flushed, and that the cut waits for. */
+  /** Work that begins when the memtables have been flushed, and that the collection waits for. */
   interface Step {
     Step NONE = () -> CompletableFuture.completedFuture(null);
 
@@ -89,13 +90,13 @@ final class BarrierCut {
   }
 
   /**
-   * Starts a cut that includes all writes so far. The task's thread must call this right after it
-   * has frozen the memtables.
+   * Starts a collection that includes all writes so far. The task's thread must call this right
+   * after it has frozen the memtables.
    *
    * @param directory the database's directory
    * @param compactor the database's compactor, or null if it has none
    */
-  BarrierCut(RocksDB db, Path directory, @Nullable Compactor compactor, Step afterFlush)
+  BarrierFiles(RocksDB db, Path directory, @Nullable Compactor compactor, Step afterFlush)
       throws RocksDBException {
     this.afterFlush = afterFlush;
     this.compactor = compactor;
@@ -106,10 +107,10 @@ final class BarrierCut {
   }
 
   /**
-   * Creates the target directory and links the cut's files into it.
+   * Creates the target directory and links the collection's files into it.
    *
    * @return the names of the additional files that are uploaded ahead; see {@link Compactor}
-   * @throws CancellationException if the cut was cancelled
+   * @throws CancellationException if the collection was cancelled
    * @throws CorruptStateException if RocksDB reports that its files are damaged
    * @throws IOException on any other failure. The database is not affected.
    */
@@ -156,8 +157,8 @@ final class BarrierCut {
   }
 
   /**
-   * Waits until the cut has been captured, has failed or has been cancelled. Once this method
-   * returns, the writes that were made after the barrier may be flushed.
+   * Waits until the collection has been captured, has failed or has been cancelled. Once this
+   * method returns, the writes that were made after the barrier may be flushed.
    */
   synchronized void awaitCaptured() throws InterruptedException {
     while (!captured) {
@@ -165,7 +166,7 @@ final class BarrierCut {
     }
   }
 
-  /** Cancels the cut, unless it is already complete. */
+  /** Cancels the collection, unless it is already complete. */
   synchronized void cancel() {
     cancelled = true;
     if (!begun && !released) {
@@ -175,7 +176,7 @@ final class BarrierCut {
   }
 
   /**
-   * Waits until the cut no longer uses the database. After {@link #cancel}, this takes a few
+   * Waits until the collection no longer uses the database. After {@link #cancel}, this takes a few
    * milliseconds. An interrupt does not end the wait, because the caller closes the database next.
    */
   synchronized void awaitReleased() {
@@ -281,7 +282,7 @@ final class BarrierCut {
       }
       List<String> tables =
           live.files.stream()
-              .map(BarrierCut::plain)
+              .map(BarrierFiles::plain)
               .filter(name -> name.endsWith(SstFile.SUFFIX))
               .toList();
       if (tables.stream().anyMatch(newer::contains)) {
@@ -310,7 +311,7 @@ final class BarrierCut {
         Files.write(target.resolve(CURRENT), current);
       }
     }
-    Set<String> linked = live.files.stream().map(BarrierCut::plain).collect(Collectors.toSet());
+    Set<String> linked = live.files.stream().map(BarrierFiles::plain).collect(Collectors.toSet());
     return compactor == null ? Set.of() : compactor.linkAhead(target, linked);
   }
 

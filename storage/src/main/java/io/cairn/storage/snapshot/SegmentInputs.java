@@ -14,13 +14,13 @@ import java.util.Map;
  * <p>The number of open segments is bounded, because a snapshot can refer to only a limited number
  * of segments. An open segment holds a network connection only while it is being read.
  */
-final class OpenSegments implements AutoCloseable {
+final class SegmentInputs implements AutoCloseable {
 
   private final BlobStore store;
   private final String jobRoot;
   private final Map<String, BlobInput> open = new HashMap<>();
 
-  OpenSegments(BlobStore store, String jobRoot) {
+  SegmentInputs(BlobStore store, String jobRoot) {
     this.store = store;
     this.jobRoot = jobRoot;
   }

@@ -15,11 +15,11 @@ import org.rocksdb.RocksDBException;
  * <i>row</i> is a key-value pair in RocksDB. Only the thread that opened the database may use this
  * class.
  */
-final class FamilyCut {
+final class FamilyTrim {
 
   private final StateDatabase database;
 
-  FamilyCut(StateDatabase database) {
+  FamilyTrim(StateDatabase database) {
     this.database = database;
   }
 

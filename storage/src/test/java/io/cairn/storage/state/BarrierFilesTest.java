@@ -20,8 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How a cut ends when RocksDB does not do what it waits for. */
-final class BarrierCutTest {
+/** How a collection ends when RocksDB does not do what it waits for. */
+final class BarrierFilesTest {
 
   private static final byte[] ROW = "row".getBytes(StandardCharsets.UTF_8);
 
@@ -50,73 +50,75 @@ final class BarrierCutTest {
   /** The check that stands behind the bounds of the writers: here one of them is broken. */
   @Test
   void whatWasWrittenToFilesTooEarlyIsRefused() throws Exception {
-    BarrierCut cut = database.cut();
+    BarrierFiles collection = database.collectFiles();
     family.put(ROW, new byte[] {2});
     family.flush();
     database.flush();
     IOException refused =
-        assertThrows(IOException.class, () -> cut.linkInto(directory.resolve("cut")));
+        assertThrows(IOException.class, () -> collection.linkInto(directory.resolve("collection")));
     assertTrue(refused.getMessage().contains("too early"), refused.getMessage());
-    assertFalse(Files.exists(directory.resolve("cut")));
-    assertGoesOn(cut);
+    assertFalse(Files.exists(directory.resolve("collection")));
+    assertGoesOn(collection);
   }
 
   @Test
   void cancelEndsTheWaitForAFlushThatDoesNotEnd() throws Exception {
     database.db().pauseBackgroundWork();
-    BarrierCut cut = database.cut();
-    Future<?> linking = link(cut);
+    BarrierFiles collection = database.collectFiles();
+    Future<?> linking = link(collection);
     family.put(ROW, new byte[] {2});
     family.flush();
-    assertFalse(cut.isCaptured());
-    cut.cancel();
-    cut.awaitReleased();
+    assertFalse(collection.isCaptured());
+    collection.cancel();
+    collection.awaitReleased();
     assertCancelled(linking);
     database.db().continueBackgroundWork();
-    assertGoesOn(cut);
+    assertGoesOn(collection);
   }
 
   @Test
   void closingTheDatabaseCancels() throws Exception {
     database.db().pauseBackgroundWork();
-    BarrierCut cut = database.cut();
-    Future<?> linking = link(cut);
-    assertFalse(cut.isCaptured());
+    BarrierFiles collection = database.collectFiles();
+    Future<?> linking = link(collection);
+    assertFalse(collection.isCaptured());
     database.close();
     assertCancelled(linking);
     database = StateDatabase.open(directory.resolve("db2"), StateSettings.of(resources, 16, 0, 1));
   }
 
   @Test
-  void aFlushThatFailsEndsTheCutWithItsReason() throws Exception {
+  void aFlushThatFailsEndsTheCollectionWithItsReason() throws Exception {
     Path away = directory.resolve("away");
     Files.move(directory.resolve("db"), away);
-    BarrierCut cut = database.cut();
+    BarrierFiles collection = database.collectFiles();
     IOException failed =
-        assertThrows(IOException.class, () -> cut.linkInto(directory.resolve("cut")));
+        assertThrows(IOException.class, () -> collection.linkInto(directory.resolve("collection")));
     assertTrue(failed.getMessage().contains("/db"), failed.getMessage());
-    assertTrue(cut.isCaptured());
-    assertFalse(Files.exists(directory.resolve("cut")));
+    assertTrue(collection.isCaptured());
+    assertFalse(Files.exists(directory.resolve("collection")));
     Files.move(away, directory.resolve("db"));
   }
 
   @Test
   void isTakenOnce() throws Exception {
-    BarrierCut cut = database.cut();
-    cut.linkInto(directory.resolve("cut"));
-    assertThrows(IllegalStateException.class, () -> cut.linkInto(directory.resolve("again")));
-    cut.cancel();
-    assertGoesOn(cut);
+    BarrierFiles collection = database.collectFiles();
+    collection.linkInto(directory.resolve("collection"));
+    assertThrows(
+        IllegalStateException.class, () -> collection.linkInto(directory.resolve("again")));
+    collection.cancel();
+    assertGoesOn(collection);
     try (StateDatabase linked =
-        StateDatabase.open(directory.resolve("cut"), StateSettings.of(resources, 16, 0, 1))) {
+        StateDatabase.open(
+            directory.resolve("collection"), StateSettings.of(resources, 16, 0, 1))) {
       assertEquals(1, linked.family("s", "value<long>").get(ROW)[0]);
     }
   }
 
-  private Future<?> link(BarrierCut cut) {
+  private Future<?> link(BarrierFiles collection) {
     return workers.submit(
         () -> {
-          cut.linkInto(directory.resolve("cut"));
+          collection.linkInto(directory.resolve("collection"));
           return null;
         });
   }
@@ -125,16 +127,16 @@ final class BarrierCutTest {
     ExecutionException failure =
         assertThrows(ExecutionException.class, () -> linking.get(60, TimeUnit.SECONDS));
     assertTrue(failure.getCause() instanceof CancellationException, failure.toString());
-    assertFalse(Files.exists(directory.resolve("cut")));
+    assertFalse(Files.exists(directory.resolve("collection")));
   }
 
-  /** Writers go on, files are deleted again, and the next cut is whole. */
-  private void assertGoesOn(BarrierCut ended) throws Exception {
+  /** Writers go on, files are deleted again, and the next collection is whole. */
+  private void assertGoesOn(BarrierFiles ended) throws Exception {
     assertTrue(ended.isCaptured());
     ended.awaitReleased();
     family.put(ROW, new byte[] {3});
     Path next = directory.resolve("next");
-    database.cut().linkInto(next);
+    database.collectFiles().linkInto(next);
     try (StateDatabase linked = StateDatabase.open(next, StateSettings.of(resources, 16, 0, 1))) {
       assertEquals(3, linked.family("s", "value<long>").get(ROW)[0]);
     }
