@@ -106,6 +106,7 @@ class ArchitectureTest {
                 "io.cairn.agent.runtime..",
                 "io.cairn.agent.session..",
                 "io.cairn.agent.app..",
+                "io.cairn.agent.hosting..",
                 "io.netty..",
                 "java.util.concurrent.locks..",
                 "org.slf4j..")
@@ -117,6 +118,25 @@ class ArchitectureTest {
             .orShould()
             .callMethod(System.class, "nanoTime"),
         "hand it in: whoever steps the machine has a thread and a clock");
+  }
+
+  @Test
+  void theAgentsStateMachineKnowsOnlyCollectionsAndMessages() {
+    check(
+        classes()
+            .that()
+            .resideInAPackage("io.cairn.agent.uploads")
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage(
+                "io.cairn.agent.uploads",
+                "io.cairn.protocol.v1",
+                "java.lang..",
+                "java.util",
+                "java.util.function",
+                "java.util.stream",
+                "org.jspecify.annotations.."),
+        "make it an action, which SnapshotPipeline carries out");
   }
 
   @Test
@@ -234,7 +254,13 @@ class ArchitectureTest {
             .resideOutsideOfPackage("io.cairn.storage.state..")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage(PARTS_OF_THE_STATE_STORE),
+            .resideInAnyPackage(
+                "io.cairn.storage.state.rows",
+                "io.cairn.storage.state.compaction",
+                "io.cairn.storage.state.changelog")
+            .orShould()
+            .dependOnClassesThat()
+            .haveNameMatching(".*[.](StateDatabase|StateFamily)"),
         "go through KeyedStateStore, or widen it");
   }
 
@@ -420,7 +446,7 @@ class ArchitectureTest {
     slices().matching("io.cairn.process.(*)..").should().beFreeOfCycles().check(cairn);
     for (String parent :
         List.of(
-            "agent.task",
+            "agent",
             "coordinator.state",
             "coordinator.leader",
             "coordinator.replication",

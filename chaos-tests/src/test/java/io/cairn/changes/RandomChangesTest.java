@@ -40,7 +40,7 @@ class RandomChangesTest {
   void aRollbackThatGivesItselfConsentIsFound() throws Exception {
     assertFindsLoss(
         17,
-        "io.cairn.agent.app.LossCheck",
+        "io.cairn.agent.upgrade.LossCheck",
         MemberSubstitution.relaxed().method(named("getRollback")).stub().on(isConstructor()));
   }
 
@@ -56,7 +56,7 @@ class RandomChangesTest {
   void aRollbackThatDropsABufferIsFound() throws Exception {
     assertFindsLoss(
         34,
-        "io.cairn.agent.app.LossCheck",
+        "io.cairn.agent.upgrade.LossCheck",
         MemberSubstitution.relaxed().method(named("getRollback")).stub().on(named("dropped")));
   }
 

@@ -1,8 +1,7 @@
 package io.cairn.changes;
 
-import io.cairn.agent.app.DirectChecks;
-import io.cairn.agent.app.ViewRules;
 import io.cairn.agent.channel.DataAddress;
+import io.cairn.agent.hosting.ViewRules;
 import io.cairn.agent.runtime.SteppedAttempt;
 import io.cairn.agent.runtime.TaskDirectories;
 import io.cairn.agent.runtime.TaskFailure;
@@ -14,6 +13,7 @@ import io.cairn.agent.task.AttemptSpec;
 import io.cairn.agent.task.InheritedStates;
 import io.cairn.agent.task.TaskException;
 import io.cairn.agent.task.TaskPlace;
+import io.cairn.agent.upgrade.DirectChecks;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
@@ -44,8 +44,8 @@ import io.cairn.storage.snapshot.SnapshotRestore;
 import io.cairn.storage.snapshot.StoredSnapshot;
 import io.cairn.storage.snapshot.UploadListener;
 import io.cairn.storage.snapshot.UploadRequest;
-import io.cairn.storage.state.IncompatibleStateException;
-import io.cairn.storage.state.StateResources;
+import io.cairn.storage.state.database.StateResources;
+import io.cairn.storage.state.value.IncompatibleStateException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.cairn.chaos;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.localcluster.Await;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.cairn.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.admin.answer.AlarmInfo;
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;

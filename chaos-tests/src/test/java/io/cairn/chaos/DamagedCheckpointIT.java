@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.admin.JobClient;
 import io.cairn.admin.answer.CheckpointInfo;
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.examples.flights.verdict.Difference;
 import io.cairn.examples.flights.verdict.OutputVerdict;

@@ -3,7 +3,7 @@ package io.cairn.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.chaos.check.CheckpointReader;
 import io.cairn.chaos.workload.LedgerAudit;
 import io.cairn.chaos.workload.RecordLedger;

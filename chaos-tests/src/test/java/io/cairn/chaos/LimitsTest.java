@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.api.JobBuilder;
 import io.cairn.coordinator.state.graph.JobGraph;
-import io.cairn.storage.state.KeyGroups;
+import io.cairn.storage.state.value.KeyGroups;
 import org.junit.jupiter.api.Test;
 
 /** Modules that do not know each other refuse the same jobs. */

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.admin.answer.JobInfo;
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.JobHandle;

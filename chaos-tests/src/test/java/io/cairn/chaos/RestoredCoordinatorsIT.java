@@ -3,7 +3,7 @@ package io.cairn.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.LocalCluster;

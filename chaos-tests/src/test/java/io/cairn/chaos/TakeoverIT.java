@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.admin.answer.CheckpointInfo;
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.chaos.workload.LedgerAudit;
 import io.cairn.chaos.workload.RecordLedger;
 import io.cairn.cli.demo.JobJar;

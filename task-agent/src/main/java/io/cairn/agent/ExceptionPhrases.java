@@ -25,7 +25,7 @@ final class ExceptionPhrases {
           "io.cairn.api.files.StoreAwayException",
           "io.cairn.api.outbox.LostMarkException",
           "io.cairn.encoding.format.NewerFormatException",
-          "io.cairn.storage.state.IncompatibleStateException");
+          "io.cairn.storage.state.value.IncompatibleStateException");
 
   /**
    * The code that handles records only as bytes or by their position, and calls no code of a job.

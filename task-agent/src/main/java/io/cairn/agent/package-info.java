@@ -1,7 +1,7 @@
 /**
  * Small classes that several packages of the agent share: descriptions of exceptions and threads,
- * the JSON of a job's graph, and the rules for which attempts are still running. The agent process
- * itself begins in {@code app}.
+ * the JSON of a job's graph, and the cleanup of directories and resources. The agent process itself
+ * begins in {@code app}.
  */
 @NullMarked
 package io.cairn.agent;

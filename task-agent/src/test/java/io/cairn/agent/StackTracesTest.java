@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.process.PrivateText;
-import io.cairn.storage.state.IncompatibleStateException;
+import io.cairn.storage.state.value.IncompatibleStateException;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.cairn.local;
 
+import io.cairn.agent.Directories;
 import io.cairn.agent.channel.DataAddress;
 import io.cairn.agent.channel.DataPlane;
 import io.cairn.agent.runtime.AttemptRuntime;
@@ -12,7 +13,6 @@ import io.cairn.agent.runtime.TaskFailure;
 import io.cairn.agent.runtime.TaskLoad;
 import io.cairn.agent.runtime.TaskSnapshot;
 import io.cairn.agent.runtime.UserMetrics;
-import io.cairn.agent.snapshot.Directories;
 import io.cairn.agent.task.AttemptSpec;
 import io.cairn.agent.task.InheritedStates;
 import io.cairn.agent.task.TaskPlace;
@@ -23,7 +23,7 @@ import io.cairn.api.JobDefinition;
 import io.cairn.api.bare.BarrierKind;
 import io.cairn.process.Daemons;
 import io.cairn.protocol.FormatLevel;
-import io.cairn.storage.state.StateResources;
+import io.cairn.storage.state.database.StateResources;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

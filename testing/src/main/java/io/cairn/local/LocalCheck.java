@@ -1,8 +1,8 @@
 package io.cairn.local;
 
+import io.cairn.agent.Directories;
 import io.cairn.agent.channel.DataAddress;
 import io.cairn.agent.runtime.TaskFailure;
-import io.cairn.agent.snapshot.Directories;
 import io.cairn.agent.task.AttemptSpec;
 import io.cairn.agent.task.InheritedStates;
 import io.cairn.agent.task.OperatorPreflight;
@@ -15,10 +15,10 @@ import io.cairn.api.Internal;
 import io.cairn.api.OperatorDescription;
 import io.cairn.api.TaskMetrics;
 import io.cairn.protocol.FormatLevel;
-import io.cairn.storage.state.IncompatibleStateException;
 import io.cairn.storage.state.KeyedStateStore;
-import io.cairn.storage.state.StateResources;
-import io.cairn.storage.state.StateSettings;
+import io.cairn.storage.state.database.StateResources;
+import io.cairn.storage.state.database.StateSettings;
+import io.cairn.storage.state.value.IncompatibleStateException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.cairn.local;
 
+import io.cairn.agent.Directories;
 import io.cairn.agent.runtime.TaskDirectories;
-import io.cairn.agent.snapshot.Directories;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package io.cairn.local;
 
+import io.cairn.agent.Directories;
 import io.cairn.agent.runtime.ReleaseHooks;
-import io.cairn.agent.snapshot.Directories;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;

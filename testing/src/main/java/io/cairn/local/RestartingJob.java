@@ -1,9 +1,9 @@
 package io.cairn.local;
 
+import io.cairn.agent.Directories;
 import io.cairn.agent.runtime.ReleaseHooks;
 import io.cairn.agent.runtime.SampledChain;
 import io.cairn.agent.runtime.TaskLoad;
-import io.cairn.agent.snapshot.Directories;
 import io.cairn.api.Internal;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;

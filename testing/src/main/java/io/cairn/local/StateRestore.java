@@ -1,15 +1,15 @@
 package io.cairn.local;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.api.GraphDescription;
 import io.cairn.api.Internal;
 import io.cairn.api.OperatorDescription;
-import io.cairn.storage.state.KeyGroups;
-import io.cairn.storage.state.RescaleRequest;
-import io.cairn.storage.state.StatePart;
-import io.cairn.storage.state.StateRescale;
-import io.cairn.storage.state.StateResources;
-import io.cairn.storage.state.StateSettings;
+import io.cairn.storage.state.database.StateResources;
+import io.cairn.storage.state.database.StateSettings;
+import io.cairn.storage.state.rescale.RescaleRequest;
+import io.cairn.storage.state.rescale.StatePart;
+import io.cairn.storage.state.rescale.StateRescale;
+import io.cairn.storage.state.value.KeyGroups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -15,7 +15,7 @@ import io.cairn.api.TaskMetrics;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
-import io.cairn.storage.state.KeyGroups;
+import io.cairn.storage.state.value.KeyGroups;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;

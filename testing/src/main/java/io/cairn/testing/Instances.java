@@ -1,7 +1,7 @@
 package io.cairn.testing;
 
+import io.cairn.agent.Directories;
 import io.cairn.agent.channel.DataAddress;
-import io.cairn.agent.snapshot.Directories;
 import io.cairn.agent.task.AttemptSpec;
 import io.cairn.agent.task.InheritedStates;
 import io.cairn.agent.task.StoreContext;
@@ -17,8 +17,8 @@ import io.cairn.api.generator.GeneratorSource;
 import io.cairn.local.StateRestore;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.state.KeyedStateStore;
-import io.cairn.storage.state.StateResources;
-import io.cairn.storage.state.StateSettings;
+import io.cairn.storage.state.database.StateResources;
+import io.cairn.storage.state.database.StateSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.cairn.testing;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.agent.task.InheritedStates;
 import io.cairn.agent.task.KeyedTaskCode;
 import io.cairn.agent.task.OperatorTaskCode;

@@ -1,6 +1,6 @@
 package io.cairn.testing;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.agent.task.SinkTaskCode;
 import io.cairn.api.Sink;
 import io.cairn.api.SpoolingSink;

@@ -1,6 +1,6 @@
 package io.cairn.testing;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.agent.task.SourceCode;
 import io.cairn.agent.task.SourceReport;
 import io.cairn.api.Internal;

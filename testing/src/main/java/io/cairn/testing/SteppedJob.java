@@ -1,9 +1,9 @@
 package io.cairn.testing;
 
+import io.cairn.agent.Directories;
 import io.cairn.agent.channel.DataAddress;
 import io.cairn.agent.runtime.Orders;
 import io.cairn.agent.runtime.SteppedAttempt;
-import io.cairn.agent.snapshot.Directories;
 import io.cairn.agent.task.AttemptSpec;
 import io.cairn.agent.task.InheritedStates;
 import io.cairn.agent.task.TaskException;
@@ -16,7 +16,7 @@ import io.cairn.api.bare.BarrierKind;
 import io.cairn.local.LocalCoordinator;
 import io.cairn.local.StateRestore;
 import io.cairn.protocol.FormatLevel;
-import io.cairn.storage.state.StateResources;
+import io.cairn.storage.state.database.StateResources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,17 +1,17 @@
 package io.cairn.testing;
 
+import io.cairn.agent.Directories;
 import io.cairn.agent.runtime.TaskDirectories;
 import io.cairn.agent.runtime.TaskFailure;
 import io.cairn.agent.runtime.TaskListener;
 import io.cairn.agent.runtime.TaskSnapshot;
-import io.cairn.agent.snapshot.Directories;
 import io.cairn.api.JobDefinition;
 import io.cairn.api.JobPlan;
 import io.cairn.api.OperatorKind;
 import io.cairn.local.LocalCoordinator;
 import io.cairn.local.StateRestore;
 import io.cairn.storage.snapshot.LocalSnapshot;
-import io.cairn.storage.state.StateResources;
+import io.cairn.storage.state.database.StateResources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

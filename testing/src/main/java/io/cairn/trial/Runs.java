@@ -1,6 +1,6 @@
 package io.cairn.trial;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.api.GraphDescription;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
@@ -9,7 +9,7 @@ import io.cairn.api.JobPlan;
 import io.cairn.api.OperatorCode;
 import io.cairn.local.LocalAttempt;
 import io.cairn.local.LocalJobException;
-import io.cairn.storage.state.IncompatibleStateException;
+import io.cairn.storage.state.value.IncompatibleStateException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.cairn.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.agent.task.SinkTaskCode;
 import io.cairn.api.Serializers;
 import io.cairn.api.outbox.Outbox;

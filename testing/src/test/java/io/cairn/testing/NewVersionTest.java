@@ -11,7 +11,7 @@ import io.cairn.api.OperatorState;
 import io.cairn.api.Output;
 import io.cairn.api.Serializers;
 import io.cairn.api.TaskContext;
-import io.cairn.storage.state.IncompatibleStateException;
+import io.cairn.storage.state.value.IncompatibleStateException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -18,7 +18,7 @@ import io.cairn.api.Stream;
 import io.cairn.api.Ttl;
 import io.cairn.api.ValueState;
 import io.cairn.api.Windows;
-import io.cairn.storage.state.IncompatibleStateException;
+import io.cairn.storage.state.value.IncompatibleStateException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

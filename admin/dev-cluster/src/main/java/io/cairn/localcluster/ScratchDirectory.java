@@ -1,6 +1,6 @@
 package io.cairn.localcluster;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.process.launch.ChildProcess;
 import io.cairn.process.launch.Launch;
 import java.io.Closeable;

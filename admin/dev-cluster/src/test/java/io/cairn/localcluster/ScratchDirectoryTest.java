@@ -3,7 +3,7 @@ package io.cairn.localcluster;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.process.ParentWatch;
 import io.cairn.process.launch.ChildProcess;
 import io.cairn.process.launch.Jvm;

@@ -2,7 +2,7 @@ package io.cairn.benchmarks.ageing;
 
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.answer.LibraryRef;
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.localcluster.Agents;
 import io.cairn.localcluster.Await;

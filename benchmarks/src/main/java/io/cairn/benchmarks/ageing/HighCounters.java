@@ -1,6 +1,6 @@
 package io.cairn.benchmarks.ageing;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.codec.StoredMetadata;
 import io.cairn.coordinator.protocol.value.Attempt;

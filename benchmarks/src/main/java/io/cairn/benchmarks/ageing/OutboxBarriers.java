@@ -1,15 +1,15 @@
 package io.cairn.benchmarks.ageing;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.api.TaskBlocks;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Contender;
 import io.cairn.benchmarks.report.Target;
-import io.cairn.storage.state.ChangelogSettings;
 import io.cairn.storage.state.KeyedStateStore;
 import io.cairn.storage.state.PendingSnapshot;
-import io.cairn.storage.state.StateResources;
-import io.cairn.storage.state.StateSettings;
+import io.cairn.storage.state.database.StateResources;
+import io.cairn.storage.state.database.StateSettings;
+import io.cairn.storage.state.value.ChangelogSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

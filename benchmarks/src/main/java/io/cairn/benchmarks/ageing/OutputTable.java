@@ -1,6 +1,6 @@
 package io.cairn.benchmarks.ageing;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.benchmarks.ageing.VisitsJob.Total;
 import io.cairn.servers.PostgresServer;
 import java.io.Closeable;

@@ -4,7 +4,7 @@ import io.cairn.admin.JobCode;
 import io.cairn.admin.JobRequest;
 import io.cairn.admin.Restore;
 import io.cairn.admin.answer.GraphInfo;
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.api.files.TransactionalFileSink;
 import io.cairn.localcluster.JobHandle;
 import java.io.IOException;

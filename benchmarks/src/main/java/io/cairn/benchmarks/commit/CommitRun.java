@@ -1,6 +1,6 @@
 package io.cairn.benchmarks.commit;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.benchmarks.report.Contender;
 import io.cairn.benchmarks.sqlcluster.CairnCluster;
 import io.cairn.process.launch.ChildProcess;

@@ -1,6 +1,6 @@
 package io.cairn.benchmarks.report;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

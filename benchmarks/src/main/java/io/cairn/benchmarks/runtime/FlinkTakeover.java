@@ -1,7 +1,7 @@
 package io.cairn.benchmarks.runtime;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.benchmarks.report.Contender;
 import io.cairn.benchmarks.takeover.LimitedFileSystem;
 import io.cairn.process.FreePorts;

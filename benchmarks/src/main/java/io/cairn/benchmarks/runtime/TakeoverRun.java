@@ -1,7 +1,7 @@
 package io.cairn.benchmarks.runtime;
 
 import com.google.errorprone.annotations.FormatMethod;
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.api.files.TransactionalFileSink;
 import io.cairn.benchmarks.runtime.TakeoverCluster.Victim;
 import io.cairn.benchmarks.takeover.Commit;

@@ -2,7 +2,7 @@ package io.cairn.benchmarks.sqlcluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.benchmarks.report.Contender;
 import io.cairn.process.FreePorts;
 import io.cairn.process.launch.ChildProcess;

@@ -1,6 +1,6 @@
 package io.cairn.benchmarks.sqlcluster;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Contender;
 import io.cairn.benchmarks.report.ReportOptions;

@@ -9,7 +9,7 @@ import io.cairn.storage.snapshot.UploadListener;
 import io.cairn.storage.snapshot.UploadRequest;
 import io.cairn.storage.snapshot.UploadSettings;
 import io.cairn.storage.state.PendingSnapshot;
-import io.cairn.storage.state.StateResources;
+import io.cairn.storage.state.database.StateResources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -1,6 +1,6 @@
 package io.cairn.benchmarks.storage;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.api.Serializers;
 import io.cairn.api.ValueState;
 import io.cairn.benchmarks.report.BenchReport;
@@ -15,8 +15,8 @@ import io.cairn.storage.snapshot.UploadRequest;
 import io.cairn.storage.snapshot.UploadSettings;
 import io.cairn.storage.state.KeyedStateStore;
 import io.cairn.storage.state.PendingSnapshot;
-import io.cairn.storage.state.StateResources;
-import io.cairn.storage.state.StateSettings;
+import io.cairn.storage.state.database.StateResources;
+import io.cairn.storage.state.database.StateSettings;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

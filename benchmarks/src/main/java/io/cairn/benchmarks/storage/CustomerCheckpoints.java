@@ -1,6 +1,6 @@
 package io.cairn.benchmarks.storage;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.api.KeyGroupRange;
 import io.cairn.api.Serializers;
 import io.cairn.api.ValueState;
@@ -28,12 +28,12 @@ import io.cairn.storage.snapshot.StoredSnapshot;
 import io.cairn.storage.snapshot.UploadListener;
 import io.cairn.storage.snapshot.UploadRequest;
 import io.cairn.storage.snapshot.UploadSettings;
-import io.cairn.storage.state.KeyGroups;
 import io.cairn.storage.state.KeyedStateStore;
 import io.cairn.storage.state.SnapshotBuilder;
-import io.cairn.storage.state.StateResources;
-import io.cairn.storage.state.StateSettings;
-import io.cairn.storage.state.TimedRows;
+import io.cairn.storage.state.database.StateResources;
+import io.cairn.storage.state.database.StateSettings;
+import io.cairn.storage.state.keyed.TimedRows;
+import io.cairn.storage.state.value.KeyGroups;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;

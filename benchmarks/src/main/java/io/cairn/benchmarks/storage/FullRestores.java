@@ -1,6 +1,6 @@
 package io.cairn.benchmarks.storage;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.benchmarks.report.Target;
 import io.cairn.storage.snapshot.RestoreRequest;
 import io.cairn.storage.snapshot.RestoreResult;

@@ -2,7 +2,7 @@ package io.cairn.benchmarks.storage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Target;
 import io.cairn.cli.hdfs.HdfsServers;

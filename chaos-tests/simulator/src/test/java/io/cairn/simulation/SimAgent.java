@@ -1,8 +1,8 @@
 package io.cairn.simulation;
 
-import io.cairn.agent.app.HostedJobs;
-import io.cairn.agent.app.PeerGrace;
-import io.cairn.agent.app.SimulatedProcess;
+import io.cairn.agent.health.SimulatedProcess;
+import io.cairn.agent.hosting.HostedJobs;
+import io.cairn.agent.hosting.PeerGrace;
 import io.cairn.agent.session.ProbeReports;
 import io.cairn.agent.session.Report;
 import io.cairn.agent.session.SessionClient;

@@ -1,8 +1,8 @@
 package io.cairn.simulation;
 
-import io.cairn.agent.app.HostedJobs;
-import io.cairn.agent.app.ViewRules;
 import io.cairn.agent.channel.ChannelBuffer;
+import io.cairn.agent.hosting.HostedJobs;
+import io.cairn.agent.hosting.ViewRules;
 import io.cairn.agent.runtime.Orders;
 import io.cairn.agent.session.Report;
 import io.cairn.agent.snapshot.JobPaths;

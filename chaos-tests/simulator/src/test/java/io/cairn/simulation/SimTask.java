@@ -19,7 +19,7 @@ import io.cairn.api.Source;
 import io.cairn.api.TaskContext;
 import io.cairn.protocol.v1.TaskPhase;
 import io.cairn.storage.entries.OperatorStateNames;
-import io.cairn.storage.state.OperatorStateStore;
+import io.cairn.storage.state.operator.OperatorStateStore;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.cairn.chaos.check;
 
 import io.cairn.admin.answer.CheckpointInfo;
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.cli.offline.StoredCheckpoint;
 import io.cairn.coordinator.store.StoreReader;
 import io.cairn.localcluster.JobHandle;

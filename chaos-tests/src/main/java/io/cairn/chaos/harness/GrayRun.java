@@ -1,6 +1,6 @@
 package io.cairn.chaos.harness;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.chaos.check.CheckpointAlarmChecker;
 import io.cairn.chaos.check.CheckpointDecisions;
 import io.cairn.chaos.check.CheckpointReader;

@@ -3,7 +3,7 @@ package io.cairn.chaos.harness;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.chaos.gray.GrayBackend;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.leader.store.OrphanPlan;
 import io.cairn.coordinator.leader.store.OrphanSweep;

@@ -2,7 +2,7 @@ package io.cairn.chaos.operations;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;

@@ -9,7 +9,7 @@ import io.cairn.statereader.values.PaneNodes;
 import io.cairn.statereader.values.ValueCodec;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.BlockCopies;
-import io.cairn.storage.state.KeyGroups;
+import io.cairn.storage.state.value.KeyGroups;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.cairn.statereader;
 
 import io.cairn.encoding.migration.SchemaHistory;
 import io.cairn.statereader.rows.RowCursor;
-import io.cairn.storage.state.KeyGroups;
+import io.cairn.storage.state.value.KeyGroups;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;

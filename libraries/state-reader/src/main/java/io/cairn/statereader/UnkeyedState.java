@@ -15,7 +15,7 @@ import io.cairn.statereader.values.JsonText;
 import io.cairn.statereader.values.ValueCodec;
 import io.cairn.storage.entries.ListSchemas;
 import io.cairn.storage.entries.OperatorStateNames;
-import io.cairn.storage.state.OperatorStateStore;
+import io.cairn.storage.state.operator.OperatorStateStore;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

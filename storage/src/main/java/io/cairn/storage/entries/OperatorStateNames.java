@@ -1,6 +1,6 @@
 package io.cairn.storage.entries;
 
-import io.cairn.storage.state.OperatorStateStore;
+import io.cairn.storage.state.operator.OperatorStateStore;
 import java.util.SortedSet;
 import java.util.TreeSet;
 

@@ -2,6 +2,8 @@ package io.cairn.storage.state;
 
 import io.cairn.storage.snapshot.CorruptSnapshotException;
 import io.cairn.storage.snapshot.LocalSnapshot;
+import io.cairn.storage.state.keyed.BlockSeries;
+import io.cairn.storage.state.value.Inventory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

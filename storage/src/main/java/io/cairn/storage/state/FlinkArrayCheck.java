@@ -1,6 +1,7 @@
 package io.cairn.storage.state;
 
 import io.cairn.storage.entries.OperatorStateNames;
+import io.cairn.storage.state.keyed.BlockSeries;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,8 +11,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Finds out whether a snapshot without an {@link Inventory} lacks the operator state of a Flink
- * job. Releases up to 0.7.0 could drop the files of that state while a snapshot needed them.
+ * Finds out whether a snapshot without an {@link io.cairn.storage.state.value.Inventory} lacks the
+ * operator state of a Flink job. Releases up to 0.7.0 could drop the files of that state while a
+ * snapshot needed them.
  *
  * <p>Each snapshot of such a task has a mark and one array of bytes, which is either in a list or
  * in one series of blocks. docs/internals/formats.md describes them. The rule is here and not in

@@ -9,7 +9,33 @@ import io.cairn.api.ValueState;
 import io.cairn.api.bare.RowStore;
 import io.cairn.encoding.typed.DeclaredType;
 import io.cairn.storage.snapshot.LocalSnapshot;
+import io.cairn.storage.state.changelog.Changelog;
+import io.cairn.storage.state.changelog.KeyedFiles;
+import io.cairn.storage.state.changelog.SstCatalog;
+import io.cairn.storage.state.database.SmallRows;
+import io.cairn.storage.state.database.StateDatabase;
+import io.cairn.storage.state.database.StateDirectories;
+import io.cairn.storage.state.database.StateFamily;
+import io.cairn.storage.state.database.StateSettings;
+import io.cairn.storage.state.keyed.BlockRows;
+import io.cairn.storage.state.keyed.RocksListState;
+import io.cairn.storage.state.keyed.RocksMapState;
+import io.cairn.storage.state.keyed.RocksValueState;
+import io.cairn.storage.state.keyed.SpanRows;
+import io.cairn.storage.state.keyed.StateVersions;
+import io.cairn.storage.state.keyed.TableStore;
+import io.cairn.storage.state.keyed.TimedRows;
+import io.cairn.storage.state.operator.InMemoryOperatorState;
+import io.cairn.storage.state.operator.OperatorStateStore;
+import io.cairn.storage.state.rescale.RescaleRequest;
+import io.cairn.storage.state.rescale.StateRescale;
 import io.cairn.storage.state.rows.CurrentKey;
+import io.cairn.storage.state.schema.SchemaRules;
+import io.cairn.storage.state.value.Inventory;
+import io.cairn.storage.state.value.KeyGroups;
+import io.cairn.storage.state.value.KeyVisitor;
+import io.cairn.storage.state.value.StateAccessException;
+import io.cairn.storage.state.value.StateMetrics;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -456,7 +482,7 @@ public final class KeyedStateStore implements AutoCloseable {
     settings.resources().release();
   }
 
-  @Nullable StateDatabase existingDatabase() {
+  public @Nullable StateDatabase existingDatabase() {
     checkOpen();
     return database;
   }

@@ -2,6 +2,9 @@ package io.cairn.storage.state;
 
 import io.cairn.storage.library.RocksLibrary;
 import io.cairn.storage.state.compaction.CompactionPicker;
+import io.cairn.storage.state.database.BarrierFiles;
+import io.cairn.storage.state.database.ChangelogReplay;
+import io.cairn.storage.state.database.StateDirectories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,9 @@
 package io.cairn.storage.state;
 
 import io.cairn.storage.snapshot.LocalSnapshot;
+import io.cairn.storage.state.database.SmallRows;
+import io.cairn.storage.state.database.StateSettings;
+import io.cairn.storage.state.database.StoredSchemas;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

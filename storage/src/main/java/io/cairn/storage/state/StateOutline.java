@@ -2,6 +2,10 @@ package io.cairn.storage.state;
 
 import io.cairn.encoding.migration.SchemaHistory;
 import io.cairn.storage.snapshot.LocalSnapshot;
+import io.cairn.storage.state.database.SmallRows;
+import io.cairn.storage.state.database.StateSettings;
+import io.cairn.storage.state.database.StoredSchemas;
+import io.cairn.storage.state.operator.InMemoryOperatorState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,7 +27,7 @@ import org.rocksdb.RocksDB;
  * @param schemas the recorded schema of each keyed state, by name
  * @param operatorState the task's operator state, by name
  * @param histories the history of each schema that has changed, by the state's name or under {@link
- *     SchemaRows#KEYS}
+ *     io.cairn.storage.state.schema.SchemaRows#KEYS}
  */
 public record StateOutline(
     @Nullable String keySchema,

@@ -6,8 +6,12 @@
  * lists of files. It must not depend on the code that runs tasks, manages jobs or coordinates
  * checkpoints. Begin reading at {@link io.cairn.storage.state.KeyedStateStore}.
  *
+ * <p>The subpackages build on each other in this order: {@code value}, {@code rows}, {@code
+ * compaction}, {@code schema}, {@code database}, {@code changelog}, {@code keyed}, {@code operator}
+ * and {@code rescale}.
+ *
  * <p>A snapshot either flushes RocksDB, or adds the recent writes to an earlier flush. {@link
- * io.cairn.storage.state.Changelog} explains when and how. A snapshot is finished in the
+ * io.cairn.storage.state.changelog.Changelog} explains when and how. A snapshot is finished in the
  * background, so whatever changes RocksDB's files other than by a write must first wait for it,
  * with {@code WritePressure.awaitCollection}. {@code StoreModelTest}, in the module state-reader,
  * holds all layers together against a plain model.

@@ -10,6 +10,8 @@ import io.cairn.storage.snapshot.RestoreResult;
 import io.cairn.storage.snapshot.SnapshotFile;
 import io.cairn.storage.snapshot.SnapshotRestore;
 import io.cairn.storage.snapshot.StoredSnapshot;
+import io.cairn.storage.state.database.StateResources;
+import io.cairn.storage.state.database.StateSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Makes random types and changes, and says what each change does to a value of the model. */
-final class RandomChanges {
+public final class RandomChanges {
   private static final List<String> NUMBERS = List.of("Short", "Integer", "Long", "BigDecimal");
 
   private final Random random;
@@ -21,14 +21,14 @@ final class RandomChanges {
   private int names;
 
   /** {@code back} is null if the change cannot be reversed. */
-  record Change(
+  public record Change(
       String kind, RandomType type, UnaryOperator<Object> forward, UnaryOperator<Object> back) {}
 
-  RandomChanges(Random random) {
+  public RandomChanges(Random random) {
     this.random = random;
   }
 
-  RandomType record(int depth) {
+  public RandomType record(int depth) {
     List<Member> members = new ArrayList<>();
     for (int left = 2 + random.nextInt(3); left > 0; left--) {
       members.add(new Member("c" + names++, type(depth), ""));
@@ -56,13 +56,13 @@ final class RandomChanges {
   }
 
   /** Returns a change that only a function can make. */
-  Change replacement() {
+  public Change replacement() {
     RandomType type = record(2);
     return new Change("function", type, old -> type.value(new Random(old.hashCode())), null);
   }
 
   /** Returns a change at any depth, or null if the place that was drawn allows none. */
-  Change of(RandomType type) {
+  public Change of(RandomType type) {
     if (type.kind().equals("enum")) {
       return ofEnum(type);
     }

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  *     class of a scalar
  * @param members the components, the constants, or the one content of a container
  */
-record RandomType(String kind, String name, List<Member> members, String annotation) {
+public record RandomType(String kind, String name, List<Member> members, String annotation) {
 
   /** A constant has no type. */
   record Member(String name, RandomType type, String annotation) {}
@@ -44,7 +44,7 @@ record RandomType(String kind, String name, List<Member> members, String annotat
   }
 
   /** Returns the type without annotations, which only the version that makes a change needs. */
-  RandomType bare() {
+  public RandomType bare() {
     return with(
         members.stream()
             .map(one -> new Member(one.name(), one.type() == null ? null : one.type().bare(), ""))
@@ -53,7 +53,7 @@ record RandomType(String kind, String name, List<Member> members, String annotat
   }
 
   /** Returns the name of the type in Java, and adds the declarations that it needs. */
-  String declare(StringBuilder source) {
+  public String declare(StringBuilder source) {
     if (!name.isEmpty()) {
       String list =
           members.stream()
@@ -75,7 +75,7 @@ record RandomType(String kind, String name, List<Member> members, String annotat
         : kind + (kind.equals("Map") ? "<String, " : "<") + content().declare(source) + ">";
   }
 
-  Object value(Random random) {
+  public Object value(Random random) {
     return switch (kind) {
       case "Short" -> (short) random.nextInt();
       case "Integer" -> random.nextInt();
@@ -110,7 +110,7 @@ record RandomType(String kind, String name, List<Member> members, String annotat
   }
 
   /** Turns a value of the model into an instance of the compiled type. */
-  static Object real(Object value, Type type) {
+  public static Object real(Object value, Type type) {
     if (value != null && type instanceof ParameterizedType container) {
       Type[] arguments = container.getActualTypeArguments();
       return each(value, content -> real(content, arguments[arguments.length - 1]));
@@ -140,7 +140,7 @@ record RandomType(String kind, String name, List<Member> members, String annotat
   }
 
   /** Turns an instance of a compiled type into a value of the model. */
-  static Object model(Object real) {
+  public static Object model(Object real) {
     if (real instanceof Optional || real instanceof List || real instanceof Map) {
       return each(real, RandomType::model);
     }

@@ -16,6 +16,8 @@ import io.cairn.storage.snapshot.StoredSnapshot;
 import io.cairn.storage.snapshot.UploadListener;
 import io.cairn.storage.snapshot.UploadRequest;
 import io.cairn.storage.snapshot.UploadSettings;
+import io.cairn.storage.state.database.StateResources;
+import io.cairn.storage.state.database.StateSettings;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Map;

@@ -10,6 +10,9 @@ import io.cairn.storage.snapshot.SegmentUploader;
 import io.cairn.storage.snapshot.StoredSnapshot;
 import io.cairn.storage.snapshot.UploadListener;
 import io.cairn.storage.snapshot.UploadRequest;
+import io.cairn.storage.state.database.StateSettings;
+import io.cairn.storage.state.value.KeyGroups;
+import io.cairn.storage.state.value.SnapshotRecycler;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -18,45 +21,45 @@ import java.util.Map;
 import java.util.Random;
 
 /** A task with one state of incompressible values, whose snapshots are uploaded. */
-final class UploadedTask implements AutoCloseable {
+public final class UploadedTask implements AutoCloseable {
 
-  static final String JOB_ROOT = "jobs/7";
-  static final int VALUE_BYTES = 1000;
+  public static final String JOB_ROOT = "jobs/7";
+  public static final int VALUE_BYTES = 1000;
 
-  final KeyedStateStore store;
-  final StateSettings settings;
+  public final KeyedStateStore store;
+  public final StateSettings settings;
   private final Path directory;
   private final ValueState<byte[]> values;
   private int checkpoints;
-  LocalSnapshot local;
-  SnapshotRecycler recycler;
-  StoredSnapshot stored;
-  List<StoredSnapshot> rescaledFrom = List.of();
+  public LocalSnapshot local;
+  public SnapshotRecycler recycler;
+  public StoredSnapshot stored;
+  public List<StoredSnapshot> rescaledFrom = List.of();
 
-  UploadedTask(Path directory, StateSettings settings) throws IOException {
+  public UploadedTask(Path directory, StateSettings settings) throws IOException {
     this.directory = directory;
     this.settings = settings;
     this.store = KeyedStateStore.open(directory, settings);
     this.values = store.value("v", Serializers.bytes());
   }
 
-  boolean owns(int key) {
+  public boolean owns(int key) {
     return settings.range().contains(KeyGroups.ofKey(bytes(key), settings.keyGroups()));
   }
 
   /** Writes the value that a seed stands for. */
-  void put(int key, long seed) {
+  public void put(int key, long seed) {
     store.setCurrentKey(bytes(key));
     values.put(value(seed));
   }
 
-  void delete(int key) {
+  public void delete(int key) {
     store.setCurrentKey(bytes(key));
     values.clear();
   }
 
   /** Checks that the task has exactly its share of the keys, each with the value of its seed. */
-  void assertHolds(Map<Integer, Long> seeds) {
+  public void assertHolds(Map<Integer, Long> seeds) {
     assertEquals(seeds.keySet().stream().filter(this::owns).count(), store.countKeys("v"));
     seeds.forEach(
         (key, seed) -> {
@@ -67,7 +70,7 @@ final class UploadedTask implements AutoCloseable {
         });
   }
 
-  LocalSnapshot snapshot() throws IOException {
+  public LocalSnapshot snapshot() throws IOException {
     String name = directory.getFileName() + "-snapshot-" + ++checkpoints;
     PendingSnapshot pending = store.beginSnapshot(directory.resolveSibling(name));
     local = pending.finish();
@@ -82,7 +85,7 @@ final class UploadedTask implements AutoCloseable {
         JOB_ROOT, checkpoints, 1, "a1", "count/0", files, stored, UploadListener.NONE);
   }
 
-  StoredSnapshot checkpoint(SegmentUploader uploader) throws IOException {
+  public StoredSnapshot checkpoint(SegmentUploader uploader) throws IOException {
     stored = uploader.upload(request(), rescaledFrom).join();
     rescaledFrom = List.of();
     return stored;

@@ -11,7 +11,7 @@ import io.cairn.process.security.SecuritySettings;
 import io.cairn.process.tls.PeerName;
 import io.cairn.process.tls.TlsSettings;
 import io.cairn.storage.blob.BlobStores;
-import io.cairn.storage.state.StateMemory;
+import io.cairn.storage.state.value.StateMemory;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package io.cairn.agent.app;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.AgentEnd;
+import io.cairn.agent.Directories;
 import io.cairn.process.ExitCode;
 import io.cairn.process.Repeated;
 import io.cairn.process.history.HistoryWriter;

@@ -1,5 +1,6 @@
 package io.cairn.agent.app;
 
+import io.cairn.agent.AgentEnd;
 import io.cairn.process.ExitCode;
 import io.cairn.process.HaltingFaultHandler;
 import io.cairn.process.LastLine;

@@ -1,7 +1,10 @@
 package io.cairn.agent.app;
 
+import io.cairn.agent.hosting.HostedJobs;
 import io.cairn.agent.session.SessionClient;
 import io.cairn.agent.snapshot.SnapshotPipeline;
+import io.cairn.agent.threads.AgentThread;
+import io.cairn.agent.threads.StuckTasks;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -20,7 +23,7 @@ final class AgentShutdown {
 
   /**
    * How long a stopping agent waits for its uploads. Other agents wait longer than this before they
-   * report the loss of this agent as a failure; see {@link PeerGrace}.
+   * report the loss of this agent as a failure; see {@link io.cairn.agent.hosting.PeerGrace}.
    */
   private static final Duration FINISH_UPLOADS_WITHIN = Duration.ofSeconds(5);
 

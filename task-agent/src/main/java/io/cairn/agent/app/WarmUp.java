@@ -1,5 +1,6 @@
 package io.cairn.agent.app;
 
+import io.cairn.agent.Directories;
 import io.cairn.agent.OneLine;
 import io.cairn.agent.channel.DataAddress;
 import io.cairn.agent.runtime.AttemptRuntime;
@@ -10,7 +11,6 @@ import io.cairn.agent.runtime.TaskFailure;
 import io.cairn.agent.runtime.TaskListener;
 import io.cairn.agent.runtime.TaskSnapshot;
 import io.cairn.agent.runtime.UserMetrics;
-import io.cairn.agent.snapshot.Directories;
 import io.cairn.agent.task.AttemptSpec;
 import io.cairn.agent.task.InheritedStates;
 import io.cairn.agent.task.TaskPlace;

@@ -1,5 +1,5 @@
 /**
- * The agent process: its configuration, its wiring, and its handling of deployments and job views.
+ * The agent process: its configuration, its data directory and its wiring.
  *
  * <p>This package connects three components. The session with the leading coordinator says which
  * tasks should run. The runtime runs them, and the snapshot pipeline stores their snapshots. A
@@ -7,7 +7,7 @@
  * work runs on bounded pools.
  *
  * <p>Begin with {@link io.cairn.agent.app.AgentMain}, then read {@link
- * io.cairn.agent.app.HostedJobs} and {@link io.cairn.agent.app.AttemptHost}.
+ * io.cairn.agent.hosting.HostedJobs} and {@link io.cairn.agent.hosting.AttemptHost}.
  */
 @NullMarked
 package io.cairn.agent.app;

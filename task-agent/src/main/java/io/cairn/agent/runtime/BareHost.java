@@ -1,6 +1,6 @@
 package io.cairn.agent.runtime;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.agent.task.TaskIdentity;
 import io.cairn.agent.task.TaskSnapshots;
 import io.cairn.agent.task.bare.BareMachine;

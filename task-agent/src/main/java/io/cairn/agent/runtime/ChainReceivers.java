@@ -16,7 +16,7 @@ import io.cairn.agent.task.exchange.InFlightRecords;
 import io.cairn.agent.task.exchange.RecordCopier;
 import io.cairn.api.JobPlan;
 import io.cairn.api.RecordTimestamp;
-import io.cairn.storage.state.OperatorStateStore;
+import io.cairn.storage.state.operator.OperatorStateStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

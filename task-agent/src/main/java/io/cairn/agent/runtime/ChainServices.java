@@ -1,9 +1,9 @@
 package io.cairn.agent.runtime;
 
 import io.cairn.agent.task.TaskIdentity;
-import io.cairn.storage.state.ChangelogSettings;
-import io.cairn.storage.state.StateResources;
-import io.cairn.storage.state.StateSettings;
+import io.cairn.storage.state.database.StateResources;
+import io.cairn.storage.state.database.StateSettings;
+import io.cairn.storage.state.value.ChangelogSettings;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;

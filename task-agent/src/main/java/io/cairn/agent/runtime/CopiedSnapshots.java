@@ -1,6 +1,6 @@
 package io.cairn.agent.runtime;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.agent.task.Task;
 import io.cairn.api.Serializer;
 import io.cairn.api.TaskBlocks;
@@ -8,8 +8,8 @@ import io.cairn.api.bare.RowStore;
 import io.cairn.api.bare.StoredJob;
 import io.cairn.storage.entries.OperatorStateNames;
 import io.cairn.storage.state.KeyedStateStore;
-import io.cairn.storage.state.StateResources;
-import io.cairn.storage.state.StateSettings;
+import io.cairn.storage.state.database.StateResources;
+import io.cairn.storage.state.database.StateSettings;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.cairn.agent.runtime;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.agent.task.Task;
 import io.cairn.api.bare.StoredJob;
-import io.cairn.storage.state.StateResources;
+import io.cairn.storage.state.database.StateResources;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

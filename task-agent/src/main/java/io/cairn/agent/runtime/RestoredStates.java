@@ -4,7 +4,7 @@ import io.cairn.agent.task.KeyFingerprints;
 import io.cairn.agent.task.StoreContext;
 import io.cairn.agent.task.TaskException;
 import io.cairn.agent.task.TaskIdentity;
-import io.cairn.storage.state.IncompatibleStateException;
+import io.cairn.storage.state.value.IncompatibleStateException;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.cairn.agent.runtime;
 
 import io.cairn.agent.channel.DataPlane;
-import io.cairn.storage.state.StateResources;
+import io.cairn.storage.state.database.StateResources;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Executor;

@@ -1,17 +1,17 @@
 package io.cairn.agent.runtime;
 
+import io.cairn.agent.Directories;
 import io.cairn.agent.OneLine;
-import io.cairn.agent.snapshot.Directories;
 import io.cairn.agent.task.StoreContext;
 import io.cairn.agent.task.TaskSnapshots;
 import io.cairn.agent.task.exchange.Alignment;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.storage.snapshot.LocalSnapshot;
-import io.cairn.storage.state.CorruptStateException;
 import io.cairn.storage.state.KeyedStateStore;
 import io.cairn.storage.state.PendingSnapshot;
-import io.cairn.storage.state.SnapshotRecycler;
-import io.cairn.storage.state.StateMetrics;
+import io.cairn.storage.state.value.CorruptStateException;
+import io.cairn.storage.state.value.SnapshotRecycler;
+import io.cairn.storage.state.value.StateMetrics;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;

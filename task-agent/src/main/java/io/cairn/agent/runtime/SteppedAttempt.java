@@ -12,7 +12,7 @@ import io.cairn.agent.task.TaskIdentity;
 import io.cairn.agent.task.TaskTimes;
 import io.cairn.agent.task.exchange.ChainOutputs;
 import io.cairn.storage.state.KeyedStateStore;
-import io.cairn.storage.state.StateResources;
+import io.cairn.storage.state.database.StateResources;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.cairn.api.bare.BareFailure;
 import io.cairn.api.files.BrokenLineException;
 import io.cairn.process.PrivateText;
 import io.cairn.process.SafePhrases;
-import io.cairn.storage.state.IncompatibleStateException;
+import io.cairn.storage.state.value.IncompatibleStateException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

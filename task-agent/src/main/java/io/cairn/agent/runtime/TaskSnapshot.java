@@ -1,8 +1,8 @@
 package io.cairn.agent.runtime;
 
 import io.cairn.storage.snapshot.LocalSnapshot;
-import io.cairn.storage.state.SnapshotRecycler;
-import io.cairn.storage.state.StateMetrics;
+import io.cairn.storage.state.value.SnapshotRecycler;
+import io.cairn.storage.state.value.StateMetrics;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -26,7 +26,7 @@ final class GroupReceipts {
   private boolean deleted;
 
   /**
-   * Creates a receipt that continues an existing file. It keeps the first {@code end} bytes,
+   * Creates a writer that continues an existing file. It keeps the first {@code end} bytes,
    * discards the rest, and appends from there. An {@code end} of 0 starts a new file.
    */
   GroupReceipts(Path path, long end) {

@@ -1,5 +1,6 @@
 package io.cairn.agent.snapshot;
 
+import io.cairn.agent.Directories;
 import io.cairn.protocol.v1.SnapshotHandle;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.LocalFiles;

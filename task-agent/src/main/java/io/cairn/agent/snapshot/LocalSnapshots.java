@@ -1,5 +1,6 @@
 package io.cairn.agent.snapshot;
 
+import io.cairn.agent.Directories;
 import io.cairn.agent.OneLine;
 import io.cairn.agent.uploads.SnapshotId;
 import io.cairn.protocol.v1.SnapshotHandle;
@@ -7,7 +8,7 @@ import io.cairn.storage.snapshot.DurableFiles;
 import io.cairn.storage.snapshot.LocalFiles;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.snapshot.StoredSnapshot;
-import io.cairn.storage.state.SnapshotRecycler;
+import io.cairn.storage.state.value.SnapshotRecycler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,11 +30,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages the snapshots on this agent's disk and their receipt:
+ * Manages the snapshots on this agent's disk and their receipts:
  *
  * <pre>
  * snapshots/job-7/task-3/c31-a2/           the snapshot for checkpoint 31, taken by attempt 2
- * snapshots/job-7/task-3/c31-a2.receipt    exists once the snapshot is complete
+ * snapshots/job-7/task-3/c31-a2.journal    exists once the snapshot is complete
  * </pre>
  *
  * <p>Small snapshots are in files that several tasks share; see {@link SmallSnapshots}. A directory
@@ -64,7 +65,7 @@ public final class LocalSnapshots {
     this.small = new SmallSnapshots(root);
   }
 
-  /** Reads the receipt, and deletes all snapshots that it does not list. */
+  /** Reads the receipts, and deletes all snapshots that have none. */
   public static LocalSnapshots open(Path root) throws IOException {
     Files.createDirectories(root);
     LocalSnapshots snapshots = new LocalSnapshots(root);
@@ -249,7 +250,7 @@ public final class LocalSnapshots {
                 : ofSnapshot);
   }
 
-  /** Returns the receipt's entry for a snapshot, if it is on this disk. */
+  /** Returns a snapshot's receipt, if it is on this disk. */
   Optional<Receipt> entry(SnapshotId id) {
     return Optional.ofNullable(entries.get(id));
   }

@@ -2,7 +2,7 @@ package io.cairn.agent.snapshot;
 
 import io.cairn.api.KeyGroupRange;
 import io.cairn.storage.snapshot.StoredSnapshot;
-import io.cairn.storage.state.StateSettings;
+import io.cairn.storage.state.database.StateSettings;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * them durable. For checkpoint 31 and attempt 2, the file is:
  *
  * <pre>
- * snapshots/job-7/c31-a2.0.receipt
+ * snapshots/job-7/c31-a2.0.journal
  * </pre>
  *
  * <p>The last number in the name is a sequence number. It is needed because a new file is started

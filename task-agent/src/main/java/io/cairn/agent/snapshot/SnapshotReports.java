@@ -8,8 +8,7 @@ import java.time.Duration;
 public interface SnapshotReports {
 
   /**
-   * Called when a snapshot is complete on this agent's disk and is recorded in the agent's receipt
-   * of local snapshots.
+   * Called when a snapshot is complete on this agent's disk and has its receipt of local snapshots.
    */
   void local(SnapshotId id);
 

@@ -1,5 +1,6 @@
 package io.cairn.agent.snapshot;
 
+import io.cairn.agent.Directories;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.CorruptSnapshotException;
 import io.cairn.storage.snapshot.LocalFiles;
@@ -9,10 +10,10 @@ import io.cairn.storage.snapshot.RestoreResult;
 import io.cairn.storage.snapshot.SnapshotRestore;
 import io.cairn.storage.snapshot.StoredSnapshot;
 import io.cairn.storage.state.CompletenessCheck;
-import io.cairn.storage.state.KeyGroups;
-import io.cairn.storage.state.RescaleRequest;
-import io.cairn.storage.state.StatePart;
-import io.cairn.storage.state.StateRescale;
+import io.cairn.storage.state.rescale.RescaleRequest;
+import io.cairn.storage.state.rescale.StatePart;
+import io.cairn.storage.state.rescale.StateRescale;
+import io.cairn.storage.state.value.KeyGroups;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -95,8 +96,8 @@ public final class TaskRestorer {
    * downloaded. From the other old tasks, only the operator state is downloaded.
    *
    * @return the number of bytes read from the blob store or a local copy
-   * @throws io.cairn.storage.state.IncompatibleStateException if the old tasks' state cannot be
-   *     redistributed
+   * @throws io.cairn.storage.state.value.IncompatibleStateException if the old tasks' state cannot
+   *     be redistributed
    * @throws IOException if a file cannot be read or written; the message names the task and the
    *     file
    */

@@ -2,7 +2,7 @@ package io.cairn.agent.task;
 
 import io.cairn.agent.task.time.KeyTimers;
 import io.cairn.storage.entries.OperatorStateNames;
-import io.cairn.storage.state.OperatorStateStore;
+import io.cairn.storage.state.operator.OperatorStateStore;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;

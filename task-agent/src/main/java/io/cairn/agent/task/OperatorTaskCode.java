@@ -4,7 +4,7 @@ import io.cairn.api.Operator;
 import io.cairn.api.TaskContext;
 import io.cairn.api.WakingOperator;
 import io.cairn.storage.entries.OperatorStateNames;
-import io.cairn.storage.state.OperatorStateStore;
+import io.cairn.storage.state.operator.OperatorStateStore;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -6,7 +6,7 @@ import io.cairn.api.TaskContext;
 import io.cairn.api.bare.SinkGate;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.storage.entries.OperatorStateNames;
-import io.cairn.storage.state.OperatorStateStore;
+import io.cairn.storage.state.operator.OperatorStateStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.cairn.api.TaskContext;
 import io.cairn.process.PrivateText;
 import io.cairn.process.SafePhrases;
 import io.cairn.storage.entries.OperatorStateNames;
-import io.cairn.storage.state.OperatorStateStore;
+import io.cairn.storage.state.operator.OperatorStateStore;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;

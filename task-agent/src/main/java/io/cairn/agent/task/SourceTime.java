@@ -14,7 +14,7 @@ import io.cairn.api.SideOutput;
 import io.cairn.api.Step;
 import io.cairn.api.TaskMetrics;
 import io.cairn.storage.entries.OperatorStateNames;
-import io.cairn.storage.state.OperatorStateStore;
+import io.cairn.storage.state.operator.OperatorStateStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.cairn.agent.task.exchange.ChainOutputs;
 import io.cairn.agent.task.exchange.InFlightRecords;
 import io.cairn.agent.task.exchange.OutputPort;
 import io.cairn.storage.entries.OperatorStateNames;
-import io.cairn.storage.state.OperatorStateStore;
+import io.cairn.storage.state.operator.OperatorStateStore;
 import java.util.List;
 
 /**

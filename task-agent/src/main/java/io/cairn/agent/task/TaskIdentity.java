@@ -2,7 +2,7 @@ package io.cairn.agent.task;
 
 import io.cairn.api.JobPlan;
 import io.cairn.api.KeyGroupRange;
-import io.cairn.storage.state.KeyGroups;
+import io.cairn.storage.state.value.KeyGroups;
 
 /**
  * Identifies one task of one attempt of a job.

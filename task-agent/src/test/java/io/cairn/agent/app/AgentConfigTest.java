@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.process.ExitCode;
 import io.cairn.process.config.ConfigException;
 import io.cairn.process.logging.LogFormat;
-import io.cairn.storage.state.StateMemory;
+import io.cairn.storage.state.value.StateMemory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

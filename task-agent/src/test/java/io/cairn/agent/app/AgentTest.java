@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.agent.app.testjob.TallyJob;
 import io.cairn.agent.code.JobClassLoader;
+import io.cairn.agent.report.AgentMetersTest;
 import io.cairn.agent.session.ScriptedCoordinator;
 import io.cairn.process.WriteQueue;
 import io.cairn.process.config.ConfigException;

@@ -20,10 +20,10 @@ import java.util.Map;
  *
  * @param here where its tasks run
  */
-record TallyDeployment(JobSpec spec, TaskPlace here) {
+public record TallyDeployment(JobSpec spec, TaskPlace here) {
 
   static final long JOB = 7;
-  static final int TASKS = 5;
+  public static final int TASKS = 5;
 
   /** Reads {@code input.txt} and writes below {@code out} in the directory. */
   static TallyDeployment of(Path directory, String jarSha256, AgentHello hello) {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.agent.channel.DataPlane;
 import io.cairn.agent.runtime.RuntimeServices;
 import io.cairn.agent.runtime.UserMetrics;
-import io.cairn.storage.state.StateResources;
+import io.cairn.storage.state.database.StateResources;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.agent.Directories;
 import io.cairn.agent.Thrown;
 import io.cairn.agent.app.StoredJars;
-import io.cairn.agent.snapshot.Directories;
 import io.cairn.protocol.v1.JobSpec;
 import java.io.IOException;
 import java.nio.file.Path;

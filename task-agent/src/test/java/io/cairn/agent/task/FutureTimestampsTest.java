@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.agent.task.time.WatermarkValues;
 import io.cairn.api.InputSplit;
 import io.cairn.storage.entries.OperatorStateNames;
-import io.cairn.storage.state.OperatorStateStore;
+import io.cairn.storage.state.operator.OperatorStateStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.cairn.api.OperatorState;
 import io.cairn.api.Serializers;
-import io.cairn.storage.state.IncompatibleStateException;
 import io.cairn.storage.state.KeyedStateStore;
-import io.cairn.storage.state.OperatorStateStore;
-import io.cairn.storage.state.SchemaRules;
-import io.cairn.storage.state.StateResources;
-import io.cairn.storage.state.StateSettings;
+import io.cairn.storage.state.database.StateResources;
+import io.cairn.storage.state.database.StateSettings;
+import io.cairn.storage.state.operator.OperatorStateStore;
+import io.cairn.storage.state.schema.SchemaRules;
+import io.cairn.storage.state.value.IncompatibleStateException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package io.cairn.agent.task;
 
-import io.cairn.storage.state.OperatorStateStore;
+import io.cairn.storage.state.operator.OperatorStateStore;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

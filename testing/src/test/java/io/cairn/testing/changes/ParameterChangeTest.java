@@ -15,7 +15,7 @@ import io.cairn.api.ValueState;
 import io.cairn.api.Watermarks;
 import io.cairn.api.WindowedStream;
 import io.cairn.api.Windows;
-import io.cairn.storage.state.IncompatibleStateException;
+import io.cairn.storage.state.value.IncompatibleStateException;
 import io.cairn.testing.StreamRun;
 import io.cairn.testing.changes.Subject.Event;
 import io.cairn.testing.changes.Subject.Version;

@@ -1,6 +1,6 @@
 package io.cairn.cli.flink;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.api.bare.GuardedClasses;
 import io.cairn.cli.CliException;
 import io.cairn.cli.wanted.FlinkSource;

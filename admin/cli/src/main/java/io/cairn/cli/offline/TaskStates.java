@@ -1,6 +1,6 @@
 package io.cairn.cli.offline;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.cli.terminal.Words;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.RestoreRequest;

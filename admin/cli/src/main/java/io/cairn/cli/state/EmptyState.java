@@ -1,6 +1,6 @@
 package io.cairn.cli.state;
 
-import io.cairn.agent.app.DeclaredState;
+import io.cairn.agent.upgrade.DeclaredState;
 import io.cairn.cli.offline.CheckpointAddress;
 import io.cairn.cli.offline.StoredCheckpoint;
 import io.cairn.cli.wanted.DescribedJob;

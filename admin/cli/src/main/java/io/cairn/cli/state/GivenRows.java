@@ -8,7 +8,7 @@ import io.cairn.statereader.StateLayout;
 import io.cairn.statereader.rows.RowCursor;
 import io.cairn.statereader.rows.RowSorter;
 import io.cairn.statereader.values.BadValueException;
-import io.cairn.storage.state.KeyGroups;
+import io.cairn.storage.state.value.KeyGroups;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -3,7 +3,7 @@ package io.cairn.cli.state;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.cairn.agent.app.DeclaredState;
+import io.cairn.agent.upgrade.DeclaredState;
 import io.cairn.api.bare.TableDecoder;
 import io.cairn.cli.offline.CheckpointAddress;
 import io.cairn.cli.terminal.Look;

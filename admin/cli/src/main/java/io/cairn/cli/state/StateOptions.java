@@ -1,7 +1,7 @@
 package io.cairn.cli.state;
 
-import io.cairn.agent.app.DeclaredState;
 import io.cairn.agent.code.JobClassPath;
+import io.cairn.agent.upgrade.DeclaredState;
 import io.cairn.cli.CliException;
 import io.cairn.cli.flink.FlinkStateCode;
 import io.cairn.cli.offline.CheckpointAddress;

@@ -9,7 +9,7 @@ import io.cairn.statereader.StateLayout;
 import io.cairn.statereader.StoredOperator;
 import io.cairn.statereader.rows.RowCursor;
 import io.cairn.statereader.values.ValueCodec;
-import io.cairn.storage.state.KeyGroups;
+import io.cairn.storage.state.value.KeyGroups;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.cairn.cli.state;
 
+import io.cairn.agent.Directories;
 import io.cairn.agent.OneLine;
-import io.cairn.agent.snapshot.Directories;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.protocol.value.CheckpointId;
@@ -13,10 +13,10 @@ import io.cairn.storage.snapshot.UploadListener;
 import io.cairn.storage.snapshot.UploadRequest;
 import io.cairn.storage.snapshot.UploadSettings;
 import io.cairn.storage.state.SnapshotBuilder;
-import io.cairn.storage.state.StateAccessException;
-import io.cairn.storage.state.StateResources;
-import io.cairn.storage.state.StateSettings;
 import io.cairn.storage.state.TaskStateFile;
+import io.cairn.storage.state.database.StateResources;
+import io.cairn.storage.state.database.StateSettings;
+import io.cairn.storage.state.value.StateAccessException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

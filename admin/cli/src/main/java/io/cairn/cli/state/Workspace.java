@@ -1,6 +1,6 @@
 package io.cairn.cli.state;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
 import io.cairn.storage.snapshot.BlockCopies;

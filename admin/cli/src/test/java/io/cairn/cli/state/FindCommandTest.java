@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

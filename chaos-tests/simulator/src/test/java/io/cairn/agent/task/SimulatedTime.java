@@ -3,7 +3,7 @@ package io.cairn.agent.task;
 import io.cairn.agent.task.time.WatermarkValues;
 import io.cairn.api.EventTime;
 import io.cairn.storage.entries.OperatorStateNames;
-import io.cairn.storage.state.OperatorStateStore;
+import io.cairn.storage.state.operator.OperatorStateStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

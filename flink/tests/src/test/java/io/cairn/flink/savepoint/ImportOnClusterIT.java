@@ -3,7 +3,7 @@ package io.cairn.flink.savepoint;
 import static io.cairn.flink.savepoint.RetainedCheckpointTest.HEAP_MEBIBYTES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.flink.ClassPaths;
 import io.cairn.flink.FlinkCluster;

@@ -4,7 +4,7 @@ import static io.cairn.flink.savepoint.RocksDbRoundTripIT.onRocksDb;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.local.LocalSavepoint;
 import java.io.IOException;
 import java.nio.file.Files;

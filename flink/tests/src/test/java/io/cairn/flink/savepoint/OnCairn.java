@@ -1,7 +1,7 @@
 package io.cairn.flink.savepoint;
 
+import io.cairn.agent.Directories;
 import io.cairn.agent.runtime.OfflineJob;
-import io.cairn.agent.snapshot.Directories;
 import io.cairn.api.GraphDescription;
 import io.cairn.flink.FlinkJob;
 import io.cairn.flink.adapter.export.SavepointExport;

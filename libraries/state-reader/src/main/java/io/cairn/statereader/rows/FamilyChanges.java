@@ -1,6 +1,6 @@
 package io.cairn.statereader.rows;
 
-import io.cairn.storage.state.ChangelogFile;
+import io.cairn.storage.state.database.ChangelogFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -13,7 +13,7 @@ import io.cairn.api.SpanState;
 import io.cairn.api.ValueState;
 import io.cairn.statereader.model.Model.Cell;
 import io.cairn.storage.snapshot.Bytes;
-import io.cairn.storage.state.TimedRows;
+import io.cairn.storage.state.keyed.TimedRows;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.cairn.statereader.model;
 
-import io.cairn.storage.state.OperatorStateStore;
+import io.cairn.storage.state.operator.OperatorStateStore;
 import java.util.function.Function;
 
 /** The kinds of state that a job of Cairn or of Flink can have. */

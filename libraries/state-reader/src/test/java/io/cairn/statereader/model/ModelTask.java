@@ -4,7 +4,7 @@ import io.cairn.api.KeyGroupRange;
 import io.cairn.statereader.model.Model.Cell;
 import io.cairn.storage.snapshot.Bytes;
 import io.cairn.storage.state.KeyedStateStore;
-import io.cairn.storage.state.StateSettings;
+import io.cairn.storage.state.database.StateSettings;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

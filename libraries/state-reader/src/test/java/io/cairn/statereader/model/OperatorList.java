@@ -1,7 +1,7 @@
 package io.cairn.statereader.model;
 
 import io.cairn.statereader.model.Model.Cell;
-import io.cairn.storage.state.OperatorStateStore;
+import io.cairn.storage.state.operator.OperatorStateStore;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -70,22 +70,22 @@ class PlantedStoreBugsTest {
   void removedBlocksTakeTheFilesOfASnapshotInProgressAlong() throws Exception {
     PlantedSource bug =
         edit(
-            "state/BlockRows",
+            "state/keyed/BlockRows",
             "family.deleteRange(from.row(removed.first()),",
             "family.dropRange(from.row(0),");
     assertFound(
         Walks.class,
         "it lacks blocks",
-        edit(bug, "state/StateFamily", "pressure.awaitCollection();", ""));
+        edit(bug, "state/database/StateFamily", "pressure.awaitCollection();", ""));
   }
 
   @Test
   void aSmallOutboxKeepsOverlappingTombstones() throws Exception {
-    PlantedSource bug = edit("state/BlockRows", "from.row(removed.first())", "from.row(0)");
+    PlantedSource bug = edit("state/keyed/BlockRows", "from.row(removed.first())", "from.row(0)");
     assertFound(
         SteadyOutbox.class,
         "comparisons of keys",
-        edit(bug, "state/Changelog", "database.afterSmallSnapshot();", ""));
+        edit(bug, "state/changelog/Changelog", "database.afterSmallSnapshot();", ""));
   }
 
   @Test
@@ -93,7 +93,7 @@ class PlantedStoreBugsTest {
     assertFound(
         SteadyOutbox.class,
         "comparisons of keys",
-        edit("state/Changelog", "database.afterSmallSnapshot();", ""));
+        edit("state/changelog/Changelog", "database.afterSmallSnapshot();", ""));
   }
 
   @Test
@@ -106,13 +106,18 @@ class PlantedStoreBugsTest {
     assertFound(
         Walks.class,
         ANY_SYMPTOM,
-        edit("state/TimedRows", "until : head.rows.first();", "until : after(head.rows.first());"));
+        edit(
+            "state/keyed/TimedRows",
+            "until : head.rows.first();",
+            "until : after(head.rows.first());"));
   }
 
   @Test
   void aChangelogMissesTheWritesThatBypassIt() throws Exception {
     assertFound(
-        Walks.class, "checkpoint", edit("state/ChangeRecorder", " || sequence != upTo", ""));
+        Walks.class,
+        "checkpoint",
+        edit("state/database/ChangeRecorder", " || sequence != upTo", ""));
   }
 
   @Test
@@ -120,7 +125,7 @@ class PlantedStoreBugsTest {
     assertFound(
         Walks.class,
         "checkpoint",
-        edit("state/LoggedChanges", "entries.subList(0, marked)", "entries"));
+        edit("state/changelog/LoggedChanges", "entries.subList(0, marked)", "entries"));
   }
 
   @Test
@@ -128,7 +133,7 @@ class PlantedStoreBugsTest {
     assertFound(
         Walks.class,
         ANY_SYMPTOM,
-        edit("state/StateDatabase", "pressure.keepApart(newestCollection);", ""));
+        edit("state/database/StateDatabase", "pressure.keepApart(newestCollection);", ""));
   }
 
   @Test
@@ -142,6 +147,8 @@ class PlantedStoreBugsTest {
   @Test
   void aRescaleDropsTheLastKeyGroup() throws Exception {
     assertFound(
-        Walks.class, "parallelism", edit("state/FamilyTrim", "range.last() + 1", "range.last()"));
+        Walks.class,
+        "parallelism",
+        edit("state/rescale/FamilyTrim", "range.last() + 1", "range.last()"));
   }
 }

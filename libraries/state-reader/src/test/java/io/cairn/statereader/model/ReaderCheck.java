@@ -15,7 +15,7 @@ import io.cairn.storage.snapshot.SnapshotReader;
 import io.cairn.storage.snapshot.SnapshotVerifier;
 import io.cairn.storage.snapshot.StoredSnapshot;
 import io.cairn.storage.state.KeyedStateStore;
-import io.cairn.storage.state.StoreInternals;
+import io.cairn.storage.state.database.StoreInternals;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.cairn.statereader.model;
 
-import io.cairn.storage.state.ChangelogSettings;
-import io.cairn.storage.state.StateResources;
-import io.cairn.storage.state.StateSettings;
+import io.cairn.storage.state.database.StateResources;
+import io.cairn.storage.state.database.StateSettings;
+import io.cairn.storage.state.value.ChangelogSettings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.snapshot.SnapshotFile;
 import io.cairn.storage.snapshot.StoredSnapshot;
-import io.cairn.storage.state.ChangelogSettings;
+import io.cairn.storage.state.value.ChangelogSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import io.cairn.api.SpanState;
 import io.cairn.api.TaskBlocks;
 import io.cairn.api.ValueState;
 import io.cairn.storage.state.KeyedStateStore;
-import io.cairn.storage.state.TimedRows;
+import io.cairn.storage.state.keyed.TimedRows;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 

@@ -3,7 +3,7 @@ package io.cairn.statereader.model;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.storage.state.StoreInternals;
+import io.cairn.storage.state.database.StoreInternals;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.cairn.statereader.model;
 
 import io.cairn.storage.state.KeyedStateStore;
 import io.cairn.storage.state.PendingSnapshot;
-import io.cairn.storage.state.StateSettings;
-import io.cairn.storage.state.StoreInternals;
+import io.cairn.storage.state.database.StateSettings;
+import io.cairn.storage.state.database.StoreInternals;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;

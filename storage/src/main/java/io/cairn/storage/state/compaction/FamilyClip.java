@@ -19,8 +19,8 @@ import org.rocksdb.RocksDBException;
 /**
  * Removes the <i>leftovers</i> of a rescale from the files of a column family. These are the rows
  * of other tasks' key groups, and the range tombstones with which {@link
- * io.cairn.storage.state.FamilyTrim} has hidden those rows. The leftovers must be gone before the
- * files can be combined with those of a neighbouring task.
+ * io.cairn.storage.state.rescale.FamilyTrim} has hidden those rows. The leftovers must be gone
+ * before the files can be combined with those of a neighbouring task.
  *
  * <p>RocksDB's own way to clip a column family rewrites the whole family. This class rewrites only
  * level 0 and a few files near the edge of the key groups, however large the state is. One

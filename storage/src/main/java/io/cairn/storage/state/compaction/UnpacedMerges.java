@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * after the other, in the background.
  *
  * <p>RocksDB's {@code compactRange} is not suitable, because it flushes the memtables, which only
- * {@link io.cairn.storage.state.Memtables} may do. This class is thread-safe.
+ * {@link io.cairn.storage.state.database.Memtables} may do. This class is thread-safe.
  */
 public final class UnpacedMerges {
   private static final Logger LOG = LoggerFactory.getLogger(UnpacedMerges.class);

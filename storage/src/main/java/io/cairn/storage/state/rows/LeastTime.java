@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /**
  * Tracks the minimum of a fixed number of timestamps, which are updated one at a time. {@link
- * io.cairn.storage.state.TimedRows} uses it to find the key group with the earliest timer.
+ * io.cairn.storage.state.keyed.TimedRows} uses it to find the key group with the earliest timer.
  *
  * <p>It is a tournament tree, so an update only recomputes the path to the root (D. E. Knuth, The
  * Art of Computer Programming, volume 3, section 5.4.1).

@@ -8,7 +8,7 @@ import io.cairn.agent.task.Chain;
 import io.cairn.agent.task.exchange.ChainOutputs;
 import io.cairn.agent.task.exchange.OutputPort;
 import io.cairn.api.bare.BareOutput;
-import io.cairn.storage.state.KeyGroups;
+import io.cairn.storage.state.value.KeyGroups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -4,7 +4,7 @@ import io.cairn.agent.channel.ChannelBuffer;
 import io.cairn.api.Serializer;
 import io.cairn.encoding.format.NewerFormat;
 import io.cairn.storage.entries.OperatorStateNames;
-import io.cairn.storage.state.OperatorStateStore;
+import io.cairn.storage.state.operator.OperatorStateStore;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -2,8 +2,8 @@ package io.cairn.agent.task.exchange;
 
 import io.cairn.api.KeyBy;
 import io.cairn.api.Serializer;
-import io.cairn.storage.state.KeyGroups;
 import io.cairn.storage.state.KeyedStateStore;
+import io.cairn.storage.state.value.KeyGroups;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Objects;

@@ -3,7 +3,7 @@ package io.cairn.agent.task.time;
 import io.cairn.api.KeyGroupRange;
 import io.cairn.encoding.format.NewerFormat;
 import io.cairn.storage.entries.OperatorStateNames;
-import io.cairn.storage.state.OperatorStateStore;
+import io.cairn.storage.state.operator.OperatorStateStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.cairn.agent.task.time;
 import io.cairn.api.Timer;
 import io.cairn.api.Timers;
 import io.cairn.storage.state.KeyedStateStore;
-import io.cairn.storage.state.TimedRows;
+import io.cairn.storage.state.keyed.TimedRows;
 import java.util.Collections;
 import java.util.OptionalLong;
 import java.util.Set;

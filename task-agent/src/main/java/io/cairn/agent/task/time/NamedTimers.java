@@ -4,7 +4,7 @@ import io.cairn.api.MapState;
 import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
 import io.cairn.storage.state.KeyedStateStore;
-import io.cairn.storage.state.TimedRows;
+import io.cairn.storage.state.keyed.TimedRows;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.cairn.agent.task.time;
 
 import io.cairn.encoding.format.NewerFormat;
 import io.cairn.storage.entries.OperatorStateNames;
-import io.cairn.storage.state.OperatorStateStore;
+import io.cairn.storage.state.operator.OperatorStateStore;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

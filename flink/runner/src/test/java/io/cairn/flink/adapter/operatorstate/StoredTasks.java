@@ -1,6 +1,6 @@
 package io.cairn.flink.adapter.operatorstate;
 
-import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.Directories;
 import io.cairn.api.JobArguments;
 import io.cairn.api.KeyGroupRange;
 import io.cairn.api.OperatorState;
@@ -9,13 +9,13 @@ import io.cairn.api.TaskBlocks;
 import io.cairn.api.TaskContext;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.LocalSnapshot;
-import io.cairn.storage.state.KeyGroups;
 import io.cairn.storage.state.KeyedStateStore;
-import io.cairn.storage.state.OperatorStateStore;
-import io.cairn.storage.state.RescaleRequest;
-import io.cairn.storage.state.StatePart;
-import io.cairn.storage.state.StateResources;
-import io.cairn.storage.state.StateSettings;
+import io.cairn.storage.state.database.StateResources;
+import io.cairn.storage.state.database.StateSettings;
+import io.cairn.storage.state.operator.OperatorStateStore;
+import io.cairn.storage.state.rescale.RescaleRequest;
+import io.cairn.storage.state.rescale.StatePart;
+import io.cairn.storage.state.value.KeyGroups;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.state.KeyedStateStore;
-import io.cairn.storage.state.StateResources;
-import io.cairn.storage.state.StateSettings;
+import io.cairn.storage.state.database.StateResources;
+import io.cairn.storage.state.database.StateSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -3,11 +3,11 @@ package io.cairn.flink.adapter.state;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.cairn.storage.state.KeyedStateStore;
-import io.cairn.storage.state.RescaleRequest;
-import io.cairn.storage.state.StateMemory;
-import io.cairn.storage.state.StatePart;
-import io.cairn.storage.state.StateResources;
-import io.cairn.storage.state.StateSettings;
+import io.cairn.storage.state.database.StateResources;
+import io.cairn.storage.state.database.StateSettings;
+import io.cairn.storage.state.rescale.RescaleRequest;
+import io.cairn.storage.state.rescale.StatePart;
+import io.cairn.storage.state.value.StateMemory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
