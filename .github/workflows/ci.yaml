@@ -41,7 +41,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stages: ['tests:1/4', 'tests:2/4', 'tests:3/4', 'tests:4/4', seeds, walks, simulator, ageing, flink, fuzz, java25, packages]
+        stages: ['tests:1/4', 'tests:2/4', 'tests:3/4', 'tests:4/4', seeds, walks, simulator, ageing, flink, fuzz, mutants, java25, packages]
     uses: ./.github/workflows/stages.yaml
     with:
       script: full

@@ -51,5 +51,59 @@
         <cairn.test.heap>3g</cairn.test.heap>
       </properties>
     </profile>
+    <profile>
+      <!-- Mutates the rules of all three parties, with the checker as the only test. .ci/full calls it. -->
+      <id>mutants</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.30.2</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>1.2.3</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <crossModule>true</crossModule>
+              <targetClasses>
+                <class>io.cairn.coordinator.protocol.Acknowledge*</class>
+                <class>io.cairn.coordinator.protocol.CheckpointState</class>
+                <class>io.cairn.coordinator.protocol.Cleanup*</class>
+                <class>io.cairn.coordinator.protocol.Decision*</class>
+                <class>io.cairn.coordinator.protocol.Draft</class>
+                <class>io.cairn.coordinator.protocol.GivenUp</class>
+                <class>io.cairn.coordinator.protocol.JobCheckpoints</class>
+                <class>io.cairn.coordinator.protocol.JobFiles</class>
+                <class>io.cairn.coordinator.protocol.Recovery*</class>
+                <class>io.cairn.coordinator.protocol.Retention</class>
+                <class>io.cairn.coordinator.protocol.Taking*</class>
+                <class>io.cairn.coordinator.store.StoreReader</class>
+                <class>io.cairn.coordinator.store.JournalRecord*</class>
+                <class>io.cairn.agent.uploads.JobUploads</class>
+                <class>io.cairn.storage.snapshot.AppendRule</class>
+              </targetClasses>
+              <targetTests>io.cairn.coordinator.checker.MutantJudge</targetTests>
+              <excludedMethods>equals,hashCode,hash,mayHaveTexts</excludedMethods>
+              <parseSurefireConfig>false</parseSurefireConfig>
+              <parseSurefireArgLine>false</parseSurefireArgLine>
+              <jvmArgs>-Xmx1g,-XX:+UseSerialGC</jvmArgs>
+              <outputFormats>CSV,HTML</outputFormats>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

@@ -146,7 +146,7 @@ class PlantedProtocolBugsTest {
   void retentionTakesTheRestorePoint() throws Exception {
     assertFound(
         "going back",
-        "invariant 4",
+        "retention",
         edit("Cleanup", "draft.retain(retention);", "state.retained().forEach(draft::subsume);"));
   }
 
@@ -237,7 +237,7 @@ class PlantedProtocolBugsTest {
   void anAdoptedJobContinuesFromTheOldLogsCheckpointAndRepeatsOutput() throws Exception {
     assertFound(
         "adoption",
-        "output",
+        "lost log",
         edit(
             "Recovery",
             "next = next.withNewestCompleted(each.id());",

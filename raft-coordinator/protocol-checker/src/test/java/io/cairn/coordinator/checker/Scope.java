@@ -39,6 +39,25 @@ public record Scope(
           ofOneTask("agent's bases", 1, 3, 2, Feature.AGENT, Feature.APPENDS),
           ofOneTask("agent's restart", 2, 2, 1, Feature.AGENT, Feature.AGENT_RESTART));
 
+  /** The scopes that judge each mutant. All of them together take a few seconds. */
+  public static final List<Scope> TINY =
+      List.of(
+          ofOneTask("core", 1, 3, 2),
+          of("batches", 2, 2, 1, Feature.BATCHES),
+          ofOneTask("savepoints", 2, 2, 2, Feature.SAVEPOINTS, Feature.FORGETTING),
+          ofOneTask("cuts", 2, 2, 2, Feature.CUTS),
+          of("salvage", 2, 1, 1, Feature.SALVAGE),
+          ofOneTask("going back", 2, 3, 1, Feature.GOING_BACK),
+          ofOneTask("adoption", 2, 2, 1, Feature.ADOPTION, Feature.SAVEPOINTS),
+          ofOneTask("files", 1, 3, 1, Feature.MISSING_FILES, Feature.CARELESS_TASKS),
+          ofOneTask("files of savepoints", 1, 2, 2, Feature.CARELESS_TASKS, Feature.SAVEPOINTS),
+          ofOneTask("regions", 2, 2, 1, Feature.REGIONS),
+          ofOneTask("rollbacks", 1, 3, 1, Feature.KEEPING),
+          ofOneTask("journals", 2, 2, 2, Feature.JOURNALS),
+          ofOneTask("agent", 2, 2, 2, Feature.AGENT),
+          ofOneTask("agent's bases", 1, 3, 1, Feature.AGENT, Feature.APPENDS),
+          ofOneTask("agent's restart", 2, 2, 1, Feature.AGENT, Feature.AGENT_RESTART));
+
   /** The scopes of the night. */
   public static final List<Scope> LARGE =
       List.of(
