@@ -148,7 +148,7 @@ class PlantedBugsTest {
         Walk.CLUSTER,
         "is published, and the checkpoint is COMMITTING",
         Map.of(
-            COORDINATOR + "leader.store.MetadataFiles",
+            COORDINATOR + "store.MetadataFiles",
             Advice.to(PublishTooEarly.class).on(named("writePending"))));
   }
 

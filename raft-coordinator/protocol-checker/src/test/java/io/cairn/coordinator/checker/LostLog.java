@@ -27,7 +27,7 @@ final class LostLog {
   /** Many worlds allow the same contents of the store, so each of these is read only once. */
   private final Map<Key, Set<Choice>> choices = new HashMap<>();
 
-  private long storesRead;
+  private final Map<List<StoreContents.File>, Choice> read = new HashMap<>();
 
   private record Key(List<Fact.OfStore> facts, ByteString ended) {}
 
@@ -35,7 +35,7 @@ final class LostLog {
   private record Choice(CheckpointId id, List<SnapshotHandle> handles) {}
 
   long storesRead() {
-    return storesRead;
+    return read.size();
   }
 
   void check(World world) {
@@ -68,7 +68,9 @@ final class LostLog {
       List<StoreContents.File> files,
       Set<Choice> found) {
     if (files.size() == alternatives.size()) {
-      found.add(read(files));
+      List<StoreContents.File> present = new ArrayList<>(files);
+      present.removeIf(file -> file.path().isEmpty());
+      found.add(read.computeIfAbsent(present, LostLog::read));
       return;
     }
     for (StoreContents.File next : alternatives.get(files.size())) {
@@ -78,8 +80,7 @@ final class LostLog {
     }
   }
 
-  private Choice read(List<StoreContents.File> files) {
-    storesRead++;
+  private static Choice read(List<StoreContents.File> files) {
     try {
       FoundCheckpoint point = StoreContents.reader(files).restorePoint(StoreContents.DIRECTORY);
       return point == null
