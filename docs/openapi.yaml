@@ -328,7 +328,7 @@ paths:
       operationId: upgradeJob
       x-role: operator
       tags: [jobs]
-      summary: Replace a job's code, and roll back if the new version fails; needs format level 11
+      summary: Replace a job's code, and roll back if the new version fails
       requestBody:
         required: true
         content:
@@ -351,11 +351,11 @@ paths:
                   type: object
                   properties:
                     dropState: {type: array, items: {type: string}, description: "The state to discard, as operator ids, as OPERATOR/STATE, or as OPERATOR/STATE.COMPONENT in lower case"}
-                    returnsTo: {type: integer, format: int64, description: "The previous version to which this code rolls back; needs format level 13"}
+                    returnsTo: {type: integer, format: int64, description: "The previous version to which this code rolls back"}
                     irreversible: {type: boolean, description: "The check has found that the old code cannot use the new version's state"}
                     urgent: {type: boolean, description: "A recent checkpoint may replace a cut that takes more than 10 seconds"}
                 timeoutMillis: {type: integer, format: int64, default: 120000, description: "The longest time from the cut to the new version's first checkpoint"}
-                probationMillis: {type: integer, format: int64, default: 30000, description: "How long the new version waits for input before that checkpoint; needs format level 13"}
+                probationMillis: {type: integer, format: int64, default: 30000, description: "How long the new version waits for input before that checkpoint"}
       responses:
         "200":
           description: The upgrade has begun. The job's field `upgrade` shows how it goes on
@@ -367,7 +367,7 @@ paths:
       operationId: withdrawUpgrade
       x-role: operator
       tags: [jobs]
-      summary: Give up an upgrade that is not done; needs format level 14
+      summary: Give up an upgrade that is not done
       requestBody:
         required: true
         content:
@@ -390,7 +390,7 @@ paths:
       operationId: rollBackJob
       x-role: operator
       tags: [jobs]
-      summary: Return to a previous version and its cut, and repeat the output since; needs format level 13
+      summary: Return to a previous version and its cut, and repeat the output since
       requestBody:
         required: true
         content:
@@ -683,7 +683,7 @@ paths:
       operationId: continueJobs
       x-role: operator
       tags: [cluster]
-      summary: Continue the jobs that are held because the log is an old copy; needs format level 14
+      summary: Continue the jobs that are held because the log is an old copy
       requestBody:
         required: true
         content:
@@ -723,7 +723,7 @@ paths:
       operationId: removeAgent
       x-role: operator
       tags: [cluster]
-      summary: Remove a lost agent; needs format level 6
+      summary: Remove a lost agent
       requestBody:
         required: true
         content:
@@ -2217,7 +2217,7 @@ components:
               kind: {type: string, enum: [source, transform, sink, SOURCE, TRANSFORM, SINK]}
               parallelism: {type: integer, minimum: 1}
               fixed: {type: boolean, default: false, description: "Whether the operator is excluded from rescaling"}
-              maxParallelism: {type: integer, minimum: 0, default: 0, description: "The highest parallelism at which the operator can run, or 0 for no limit; needs format level 10"}
+              maxParallelism: {type: integer, minimum: 0, default: 0, description: "The highest parallelism at which the operator can run, or 0 for no limit"}
               slotGroup: {type: integer, minimum: 0, description: "Operators with the same number above 0 share their slots; from format level 13 on"}
               assignsState: {type: boolean, description: "Whether the tasks find their state in a checkpoint of another version themselves, as those of a Flink job do"}
               outlivesOthers: {type: boolean, description: "Whether the operator's task keeps running while the failover regions that it sends to restart"}
@@ -2343,7 +2343,7 @@ components:
             older: {type: boolean, description: "Continue from an older state, and repeat output, if the state that matches the name's committed output has been deleted"}
             savepoint: {type: string, description: JOB/NAME or the path of a savepoint}
             dropState: {type: array, items: {type: string}, description: "The state to discard, as operator ids, as OPERATOR/STATE, or as OPERATOR/STATE.COMPONENT in lower case"}
-            returnsTo: {type: integer, format: int64, description: "The previous version to which this code rolls back; needs format level 13"}
+            returnsTo: {type: integer, format: int64, description: "The previous version to which this code rolls back"}
             irreversible: {type: boolean, description: "The check has found that the old code cannot use the new version's state"}
     CheckpointState:
       type: string

@@ -81,6 +81,21 @@ class ManualTermsTest {
     assertEquals(List.of(), found, "use the words of docs/internals/words.md");
   }
 
+  /** The changelog, the internals, the benchmarks and the steps of an upgrade may name releases. */
+  @Test
+  void theManualDescribesOneRelease() throws IOException {
+    Pattern older = Pattern.compile("(?i)format level \\d+|(?<![\\d.])0\\.[1-7]\\.0(?![.]?\\d)");
+    List<String> found = new ArrayList<>();
+    for (Path page : pages()) {
+      if (!page.toString().matches(".*/(internals/.*|benchmarks|CONTRIBUTING)\\.md")) {
+        String text =
+            Files.readString(page).replaceFirst("(?s)## Upgrade the cluster\n.*?\n## ", "");
+        found.addAll(matches(older, page, text.replaceAll("\\s+", " ")));
+      }
+    }
+    assertEquals(List.of(), found, "move it to the changelog");
+  }
+
   private static List<String> matches(Pattern pattern, Path page, String text) {
     return pattern
         .matcher(text)
