@@ -115,7 +115,8 @@ final class SimulatedAttempt implements TaskDirectories, TaskListener {
                   .inRollback(deploy.getChange().getRollback()),
               deploy.getFormatLevel(),
               Map.of(),
-              deploy.getSpec().getName());
+              deploy.getSpec().getName(),
+              /* beginsName= */ false);
       tasks = new SteppedAttempt(spec, host.resources(), this, this);
       IntStream.range(0, plan.tasks()).forEach(this::running);
       tasks.start(wallMillis);

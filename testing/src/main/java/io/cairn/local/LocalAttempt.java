@@ -176,7 +176,8 @@ public final class LocalAttempt implements AutoCloseable {
             withWholeJob(inherited, run.directory()),
             FormatLevel.NEWEST,
             Map.of(),
-            "");
+            "",
+            /* beginsName= */ false);
     tasks =
         new AttemptRuntime(
             spec,

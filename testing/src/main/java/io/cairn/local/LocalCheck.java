@@ -125,7 +125,8 @@ public record LocalCheck(List<String> refusals, List<String> findings, Set<Strin
         inherited,
         FormatLevel.NEWEST,
         Map.of(),
-        "");
+        "",
+        /* beginsName= */ false);
   }
 
   /**

@@ -126,7 +126,8 @@ final class Instances<C extends TaskCode> {
             start.inherited(),
             FormatLevel.NEWEST,
             Map.of(),
-            "");
+            "",
+            /* beginsName= */ false);
     Instances<C> made = new Instances<>();
     try {
       for (int instance = 0; instance < start.parallelism(); instance++) {

@@ -105,7 +105,8 @@ public final class SteppedJob implements AutoCloseable {
             inherited,
             FormatLevel.NEWEST,
             Map.of(),
-            "");
+            "",
+            /* beginsName= */ false);
     SteppedAttempt started = new SteppedAttempt(spec, resources, running, running);
     try {
       started.start(nowMillis);

@@ -59,6 +59,7 @@ final class HighCounters {
         young.requestedWallMillis(),
         young.handles(),
         new StoredMetadata.Floors(JOB, checkpoint, attempt, INCARNATION),
-        young.savepoint());
+        young.savepoint(),
+        /* servesRestarts= */ false);
   }
 }

@@ -183,7 +183,8 @@ record CustomerCheckpoints(String first, String second, long keys, long changedK
                   NOW_MILLIS,
                   handles,
                   new StoredMetadata.Floors(1, checkpoint, attempt, 0),
-                  "")));
+                  "",
+                  /* servesRestarts= */ false)));
     }
     return directory;
   }

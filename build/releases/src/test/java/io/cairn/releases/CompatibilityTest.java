@@ -47,7 +47,8 @@ class CompatibilityTest {
             "\n",
             Files.readAllLines(INTENDED).stream().filter(line -> !line.startsWith("#")).toList()),
         String.join("\n", found),
-        "keep what the last manual shows, or give the changelog an upgrade step; then list each break in "
+        "keep what the last manual shows, or give the changelog an upgrade step; then list each"
+            + " break in "
             + INTENDED);
   }
 

@@ -314,7 +314,8 @@ class LibrariesTest {
             0,
             List.of(SnapshotHandle.inline(new byte[] {1}, 1)),
             new StoredMetadata.Floors(900, checkpoint, attempt, 0),
-            ""));
+            "",
+            /* servesRestarts= */ false));
   }
 
   private void write(String path, byte[] content) throws IOException {

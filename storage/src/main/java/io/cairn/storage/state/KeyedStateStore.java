@@ -123,17 +123,7 @@ public final class KeyedStateStore implements AutoCloseable {
     }
   }
 
-  /**
-   * Opens a store in a new directory after a rescale, and builds its content from the state of the
-   * old tasks. This method modifies the directories of the old tasks, so they cannot be used
-   * afterwards.
-   *
-   * @throws IncompatibleStateException if the old tasks' states are incompatible with each other.
-   *     It is also thrown if an operator state entry is not a list and differs between the old
-   *     tasks.
-   * @throws IllegalArgumentException if the old tasks do not cover each key group exactly once
-   * @throws IOException if reading or writing fails. The target directory must then be discarded.
-   */
+  /** Opens a store that {@link StateRescale#assemble} first builds from those of the old tasks. */
   public static KeyedStateStore openRescaled(RescaleRequest request) throws IOException {
     StateRescale.assemble(request);
     return open(request.target(), request.settings());
@@ -397,12 +387,7 @@ public final class KeyedStateStore implements AutoCloseable {
     return database == null ? 0 : database.writeBufferBytes();
   }
 
-  /**
-   * Takes a durable snapshot into a new directory and waits until it is complete. See {@link
-   * #beginSnapshot}.
-   *
-   * @throws IOException if the snapshot fails
-   */
+  /** Works like {@link #beginSnapshot}, and waits until the snapshot is complete and durable. */
   public LocalSnapshot snapshotLocal(Path snapshotDirectory) throws IOException {
     LocalSnapshot snapshot = beginSnapshot(snapshotDirectory).finish();
     snapshot.sync();

@@ -171,7 +171,7 @@ public final class Agent implements AutoCloseable {
     probes = new AgentProbes(listener::isRegistered, whose::owner, cluster::clusterId);
     whose.onLateResult(session::reportStoreOwner);
     var unusedWatch = resources.own(essential.start(metrics));
-    metricsServer = startMetrics(metrics);
+    metricsServer = MetricsAddress.bind(config, address -> metricsPort(address, metrics));
     session.start(cluster.clusterId());
     var unused =
         heartbeats.scheduleWithFixedDelay(
@@ -283,40 +283,6 @@ public final class Agent implements AutoCloseable {
 
   private Optional<ProofKeys> agentSecrets() {
     return config.security().agentSecret().map(file -> file::keys);
-  }
-
-  private MetricsPort startMetrics(Metrics metrics) {
-    HostPort wanted = config.metrics().address();
-    InetSocketAddress bind = wanted.resolve();
-    if (bind.isUnresolved()) {
-      throw config.faults().top("metrics", wanted + ": there is no host of that name");
-    }
-    try {
-      return metricsPort(bind, metrics);
-    } catch (IOException e) {
-      if (config.metrics().inFile()) {
-        throw config
-            .faults()
-            .top("metrics", "bind: " + wanted + " cannot be bound (" + e.getMessage() + ")");
-      }
-    }
-    try { // another agent on this machine may have the default port
-      MetricsPort elsewhere = metricsPort(new InetSocketAddress(bind.getAddress(), 0), metrics);
-      log.warn(
-          "{} is taken, so this agent's metrics are at port {} until it ends; set metrics.bind",
-          wanted,
-          elsewhere.port());
-      return elsewhere;
-    } catch (IOException e) {
-      throw config
-          .faults()
-          .top(
-              "metrics",
-              wanted.host()
-                  + " cannot be bound ("
-                  + e.getMessage()
-                  + "); set metrics.bind to an address of this machine");
-    }
   }
 
   private MetricsPort metricsPort(InetSocketAddress bind, Metrics metrics) throws IOException {

@@ -207,7 +207,8 @@ final class WarmUp {
           InheritedStates.KEPT,
           FormatLevel.NEWEST,
           Map.of(),
-          "");
+          "",
+          /* beginsName= */ false);
     }
 
     @Override

@@ -45,38 +45,6 @@ public record AttemptSpec(
     String jobName,
     boolean beginsName) {
 
-  /** Describes an attempt that has state, or whose user has asked for a start without state. */
-  public AttemptSpec(
-      String clusterId,
-      long jobId,
-      long attempt,
-      JobDefinition definition,
-      JobArguments arguments,
-      long restoredCheckpoint,
-      boolean leavesTransactions,
-      List<TaskPlace> places,
-      int region,
-      InheritedStates inherited,
-      int formatLevel,
-      Map<String, BadRecordPolicy> badRecords,
-      String jobName) {
-    this(
-        clusterId,
-        jobId,
-        attempt,
-        definition,
-        arguments,
-        restoredCheckpoint,
-        leavesTransactions,
-        places,
-        region,
-        inherited,
-        formatLevel,
-        badRecords,
-        jobName,
-        false);
-  }
-
   public AttemptSpec {
     places = List.copyOf(places);
     badRecords = Map.copyOf(badRecords);

@@ -204,7 +204,8 @@ public final class VersionCheck {
             .ofContinuedCut(check.getCutContinued()),
         check.getFormatLevel(),
         Map.of(),
-        "");
+        "",
+        /* beginsName= */ false);
   }
 
   private OperatorCheck check(

@@ -87,7 +87,8 @@ final class LoopbackAgents implements AutoCloseable {
             InheritedStates.KEPT,
             FormatLevel.NEWEST,
             Map.of(),
-            "");
+            "",
+            /* beginsName= */ false);
     List<AttemptRuntime> runtimes = new ArrayList<>();
     for (int i = 0; i < planes.size(); i++) {
       runtimes.add(

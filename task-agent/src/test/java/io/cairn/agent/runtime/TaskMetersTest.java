@@ -55,7 +55,8 @@ class TaskMetersTest {
             InheritedStates.KEPT,
             FormatLevel.NEWEST,
             Map.of(),
-            ""),
+            "",
+            /* beginsName= */ false),
         0);
   }
 

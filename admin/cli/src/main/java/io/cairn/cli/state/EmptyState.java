@@ -72,6 +72,7 @@ final class EmptyState {
         System.currentTimeMillis(),
         handles,
         new StoredMetadata.Floors(1, CHECKPOINT, ATTEMPT, 0),
-        "empty");
+        "empty",
+        /* servesRestarts= */ false);
   }
 }

@@ -178,6 +178,7 @@ final class NewSavepoint {
         original.requestedWallMillis(),
         handles,
         original.floors(),
-        name);
+        name,
+        /* servesRestarts= */ false);
   }
 }

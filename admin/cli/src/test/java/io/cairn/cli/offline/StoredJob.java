@@ -157,6 +157,7 @@ final class StoredJob {
             0,
             handles,
             new StoredMetadata.Floors(7, checkpoint, attempt, 0),
-            ""));
+            "",
+            /* servesRestarts= */ false));
   }
 }

@@ -126,7 +126,8 @@ final class JobBackupTest {
                 was.requestedWallMillis(),
                 was.handles(),
                 was.floors(),
-                was.savepoint())));
+                was.savepoint(),
+                /* servesRestarts= */ false)));
     open(
         (from, to) -> {
           JobBackup backup = new JobBackup(from, to, 1, PUBLICATION);

@@ -141,7 +141,8 @@ final class StoredRun implements AutoCloseable {
                   0,
                   handles,
                   new StoredMetadata.Floors(7, id, attempt, 0),
-                  "")));
+                  "",
+                  /* servesRestarts= */ false)));
     }
     return root().resolve(path).toString();
   }

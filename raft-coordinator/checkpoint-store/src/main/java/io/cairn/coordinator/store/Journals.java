@@ -49,7 +49,8 @@ final class Journals {
         followed = false;
         unreadable =
             new IOException(
-                "%s cannot be read: %s; if it is lost for good, delete it, and output may be repeated"
+                ("%s cannot be read: %s; if it is lost for good, delete it, and output may be"
+                        + " repeated")
                     .formatted(file.path(), e.getMessage()),
                 e);
       }

@@ -52,34 +52,6 @@ public record StoredMetadata(
       @Field(3) Attempt attempt,
       @Field(4) long incarnation) {}
 
-  /** Creates the metadata of a checkpoint, or of a savepoint from which no job restarts. */
-  public StoredMetadata(
-      int version,
-      String clusterId,
-      JobId job,
-      JobSpec spec,
-      CheckpointId checkpoint,
-      Attempt attempt,
-      CheckpointKind kind,
-      long requestedWallMillis,
-      List<SnapshotHandle> handles,
-      Floors floors,
-      String savepoint) {
-    this(
-        version,
-        clusterId,
-        job,
-        spec,
-        checkpoint,
-        attempt,
-        kind,
-        requestedWallMillis,
-        handles,
-        floors,
-        savepoint,
-        false);
-  }
-
   /** Returns whether the job's sinks may have committed their output up to here. */
   public boolean mayBeCommitted() {
     return kind.isProgress() || servesRestarts;

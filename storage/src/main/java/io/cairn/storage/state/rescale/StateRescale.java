@@ -53,7 +53,8 @@ public final class StateRescale {
 
   /**
    * Builds the state in the target directory. {@link io.cairn.storage.state.KeyedStateStore#open}
-   * can then open that directory with the settings from the request.
+   * can then open that directory with the settings from the request. The directories of the old
+   * tasks are modified, so they cannot be used afterwards.
    *
    * @throws IncompatibleStateException if the old tasks' states are incompatible with each other.
    *     It is also thrown if an operator state entry is not a list and differs between the old

@@ -89,7 +89,8 @@ final class DroppedCommits<T> implements Committer<T> {
             new IOException(
                 ("the sink's store has refused to commit a transaction, probably because it has"
                         + " expired; to write its output again, restore a checkpoint from before"
-                        + " it with 'cairn job restore --older'; to go on without that output, set %s=true")
+                        + " it with 'cairn job restore --older'; to go on without that"
+                        + " output, set %s=true")
                     .formatted(ALLOW)));
       }
       if (!state.equals("RETRY")) {
