@@ -86,6 +86,34 @@ final class JobFilesIT {
 
   @Test
   @Tag("full")
+  void aJarThatOnlyThePlanNamesIsDeployedWhenItHasChanged() throws Exception {
+    Path jar = JobJar.pack(directory.resolve("tally.jar"), ClassPaths.testClasses());
+    Path content = Files.createDirectory(directory.resolve("extra"));
+    Files.writeString(content.resolve("rates.txt"), "faulty");
+    Path extra = JobJar.pack(directory.resolve("extra.jar"), List.of(content));
+    String file =
+        """
+        name: named
+        jar: %s
+        class: %s
+        flink: {home: %s, arguments: ["file://%s", 1],
+          settings: {execution.checkpointing.interval: 500ms, pipeline.jars: "file://%s"}}
+        """
+            .formatted(jar, Tally.class.getName(), home, output(), extra);
+    apply(file);
+    awaitMoreOf("v1");
+    assertThat(apply(file)).contains("nothing to do");
+
+    Files.writeString(content.resolve("rates.txt"), "corrected");
+    var unused = JobJar.pack(extra, List.of(content));
+
+    assertThat(apply(file)).contains("upgrade 1 is done");
+    assertThat(apply(file)).contains("nothing to do");
+    cluster.cairn("job", "cancel", "named", "--yes");
+  }
+
+  @Test
+  @Tag("full")
   void sqlIsUpgradedAndRolledBack() throws Exception {
     String counts = "COUNT(id) OVER (PARTITION BY MOD(id, 5) ORDER BY pt ROWS UNBOUNDED PRECEDING)";
     IntFunction<String> file =

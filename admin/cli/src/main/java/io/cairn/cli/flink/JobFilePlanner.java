@@ -25,7 +25,6 @@ public final class JobFilePlanner implements FlinkPlanner {
   @Override
   public String fingerprint(FlinkSource source, Path program) throws IOException {
     List<Path> files = new ArrayList<>(List.of(program));
-    StringBuilder hashes = new StringBuilder();
     if (source.sql()) {
       String text = ScriptFile.read(program, null);
       // A script that compiles its plan writes that file itself.
@@ -39,12 +38,17 @@ public final class JobFilePlanner implements FlinkPlanner {
     try (FlinkJars jars = jars(source)) {
       files.addAll(jars.withoutCairn());
       jars.configurationFile().ifPresent(files::add);
-      for (Path file : files) {
-        hashes.append(LibraryJars.sha256(file));
-      }
-      Path all = Files.writeString(jars.scratch().resolve("hashes"), hashes);
-      return LibraryJars.sha256(all).substring(0, FINGERPRINT_DIGITS);
+      return hash(files, jars.scratch());
     }
+  }
+
+  private static String hash(List<Path> files, Path scratch) throws IOException {
+    StringBuilder hashes = new StringBuilder();
+    for (Path file : files) {
+      hashes.append(LibraryJars.sha256(file));
+    }
+    Path all = Files.writeString(scratch.resolve("hashes"), hashes);
+    return LibraryJars.sha256(all).substring(0, FINGERPRINT_DIGITS);
   }
 
   @Override
@@ -67,7 +71,8 @@ public final class JobFilePlanner implements FlinkPlanner {
       jars.addProgram(program);
       var unused = FlinkCode.call(jars, settings, "run", bridge, main, source.arguments());
     }
-    return new Planned(bridge.job().jar(), bridge.job().libraries(), bridge.policy());
+    String named = bridge.named().isEmpty() ? "" : hash(bridge.named(), jars.scratch());
+    return new Planned(bridge.job().jar(), bridge.job().libraries(), bridge.policy(), named);
   }
 
   private static FlinkJars jars(FlinkSource source) {

@@ -25,6 +25,7 @@ public final class RecordingBridge {
   private final Consumer<String> warnings;
   private @Nullable PlannedJob job;
   private Map<String, Long> policy = Map.of();
+  private List<Path> named = List.of();
 
   RecordingBridge(FlinkJars jars, Map<String, Integer> former, Consumer<String> warnings) {
     this.former = former;
@@ -43,6 +44,11 @@ public final class RecordingBridge {
   /** Returns the settings of that job. */
   synchronized Map<String, Long> policy() {
     return policy;
+  }
+
+  /** Returns the further jars that the program has named itself, as with {@code USING JAR}. */
+  synchronized List<Path> named() {
+    return named;
   }
 
   /** Returns the chains of the version that the job replaces. */
@@ -80,6 +86,7 @@ public final class RecordingBridge {
               + "; write it with 'cairn flink export'");
     }
     this.policy = Map.copyOf(policy);
+    this.named = added.stream().filter(jar -> !jars.forAgents(List.of()).contains(jar)).toList();
     Path directory = Files.createTempDirectory(jars.scratch(), "job-");
     job =
         new PlannedJob(

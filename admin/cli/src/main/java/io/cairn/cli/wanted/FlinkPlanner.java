@@ -15,10 +15,14 @@ public interface FlinkPlanner {
    * A planned job. Its files exist until the process ends.
    *
    * @param policy the settings of Cairn that follow from those of Flink
+   * @param named a hash of the jars that the program has named itself, or an empty string if there
+   *     are none
    */
-  record Planned(Path jar, List<Path> libraries, Map<String, Long> policy) {}
+  record Planned(Path jar, List<Path> libraries, Map<String, Long> policy, String named) {}
 
-  /** Returns a hash of all files from which the job is planned, including Flink's own. */
+  /**
+   * Returns a hash of the files that are known before the job is planned, including Flink's own.
+   */
   String fingerprint(FlinkSource source, Path program) throws IOException;
 
   /**

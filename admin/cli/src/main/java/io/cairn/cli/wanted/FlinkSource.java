@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.SortedMap;
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * What a job file says about a Flink job.
  *
  * <p>Two plans of one program differ in their bytes. So the job's arguments in the cluster record
- * what its plan was made from, and the program is run again only if that has changed.
+ * what its plan was made from, and the program is run again only if that has changed. Which further
+ * jars a program names shows only when it runs, so a program that has named any runs each time.
  *
  * @param sql whether the program is a file of SQL, and not a jar
  * @param mainClass the class of a jar, or an empty string for the one in its manifest
@@ -45,6 +47,7 @@ public record FlinkSource(
   public static final String DROPS_STATE = "execution.state-recovery.ignore-unclaimed-state";
 
   private static final String INPUTS = "flink.files";
+  private static final String NAMED = "flink.named-jars";
   private static final String CLASS = "flink.class";
   private static final String LIBRARIES = "flink.libraries";
   private static final String ARGUMENT = "flink.argument.";
@@ -172,11 +175,12 @@ public record FlinkSource(
       SortedMap<String, String> before =
           new TreeMap<>(old == null ? Map.of() : old.version().arguments());
       String parallelism = before.remove(WantedJob.PARALLELISM);
+      String named = Objects.requireNonNullElse(before.remove(NAMED), "");
       // The files of a job that has ended may have been deleted.
       boolean same =
           recorded.equals(before) && old != null && (!old.hasEnded() || old.inputEnded());
       recorded.putAll(job.arguments());
-      if (same) {
+      if (same && named.isEmpty()) {
         return job.withCode(null, Optional.empty(), recorded, Map.of());
       }
       Map<String, String> all = new TreeMap<>(settings);
@@ -188,6 +192,12 @@ public record FlinkSource(
       }
       Map<String, Integer> former = old == null ? Map.of() : chainsOf(old.job(), old.keyGroups());
       FlinkPlanner.Planned planned = planner.plan(this, program, all, former, warnings);
+      if (!planned.named().isEmpty()) {
+        recorded.put(NAMED, planned.named());
+      }
+      if (same && planned.named().equals(named)) {
+        return job.withCode(null, Optional.empty(), recorded, Map.of());
+      }
       return job.withCode(
           planned.jar(), Optional.of(planned.libraries()), recorded, planned.policy());
     } catch (IOException e) {
