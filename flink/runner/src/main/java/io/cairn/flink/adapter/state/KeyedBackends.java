@@ -84,13 +84,16 @@ public final class KeyedBackends {
           "operator %s expects %s, but its task has %s"
               .formatted(operator, parameters.getKeyGroupRange(), catalog.range()));
     }
-    SerializerUpgrade upgrade =
-        new SerializerUpgrade(
-            catalog, parameters.getOperatorIdentifier(), parameters.getTtlTimeProvider());
     ObjectCache cache =
         settings.getOptional(OBJECTS).orElse(!catalog.expectsCopies())
             ? new ObjectCache(store.newHeapShare())
             : null;
+    SerializerUpgrade upgrade =
+        new SerializerUpgrade(
+            catalog,
+            parameters.getOperatorIdentifier(),
+            parameters.getTtlTimeProvider(),
+            cache != null);
     var caching = new RowKeyedBackend.Caching(cache, ofSql.contains(operator));
     RowKeyedBackend<K> backend =
         new RowKeyedBackend<>(parameters, settings, catalog, upgrade, caching, pendingLimit);

@@ -40,7 +40,9 @@ public final class KeyedStateReader {
 
   KeyedStateReader(StateCatalog catalog, OperatorID operator, KeyFormat keys) throws IOException {
     this.catalog = catalog;
-    this.upgrade = new SerializerUpgrade(catalog, operator.toString(), TtlTimeProvider.DEFAULT);
+    this.upgrade =
+        new SerializerUpgrade(
+            catalog, operator.toString(), TtlTimeProvider.DEFAULT, /* mapKeysEvolve= */ true);
     this.keys = keys;
     for (String name : catalog.states()) {
       List<StateCatalog.Part> parts = catalog.parts(name);

@@ -26,7 +26,9 @@ final class RowConversion {
   private final TtlTimeProvider clock;
   private final DataInputDeserializer in = new DataInputDeserializer();
   private final DataOutputSerializer out = new DataOutputSerializer(RowState.USUAL_BYTES);
+  private final DataOutputSerializer mapKey = new DataOutputSerializer(RowState.USUAL_BYTES);
   private final RowKey key = new RowKey();
+  private boolean moved;
   private final ByteRange value = new ByteRange();
 
   /** Creates a conversion between two serializers of the whole state, such as two of lists. */
@@ -56,9 +58,10 @@ final class RowConversion {
   void convert(RowKey row, ByteRange stored) throws StateMigrationException {
     key.set(row.keyGroup(), row.array(), row.offset(), row.prefixLength(), row.length());
     try {
-      if (layout == StateFormat.Layout.MAP) {
-        checkMapKey(row);
-      }
+      moved =
+          layout == StateFormat.Layout.MAP
+              ? convertMapKey(row)
+              : layout == StateFormat.Layout.QUEUE;
       out.clear();
       in.setBuffer(stored.array(), stored.offset(), stored.length());
       switch (layout) {
@@ -89,6 +92,11 @@ final class RowConversion {
     value.set(out.getSharedBuffer(), 0, layout == StateFormat.Layout.QUEUE ? 0 : out.length());
   }
 
+  /** Returns whether the last row has got another key. */
+  boolean hasMoved() {
+    return moved;
+  }
+
   RowKey key() {
     return key;
   }
@@ -101,20 +109,17 @@ final class RowConversion {
     elements.migrate(in, out, clock);
   }
 
-  /**
-   * Checks that the new serializer writes the map key as the same bytes. The row keeps its stored
-   * key, so a lookup would otherwise miss it.
-   */
+  /** Writes the map key with the new serializer, and returns whether that gives other bytes. */
   @SuppressWarnings("unchecked") // Flink has found that the serializers have the same type.
-  private void checkMapKey(RowKey row) throws IOException {
-    int start = row.offset() + row.prefixLength();
-    int end = row.offset() + row.length();
-    in.setBuffer(row.array(), start, end - start);
-    Object mapKey = ((MapSerializer<?, ?>) from).getKeySerializer().deserialize(in);
-    out.clear();
-    ((MapSerializer<Object, ?>) to).getKeySerializer().serialize(mapKey, out);
-    if (!Arrays.equals(out.getSharedBuffer(), 0, out.length(), row.array(), start, end)) {
-      throw new IOException("the serialized form of its map keys has changed");
-    }
+  private boolean convertMapKey(RowKey row) throws IOException {
+    in.setBuffer(row.array(), row.offset() + row.prefixLength(), row.length() - row.prefixLength());
+    Object read = ((MapSerializer<?, ?>) from).getKeySerializer().deserialize(in);
+    mapKey.clear();
+    mapKey.write(row.array(), row.offset(), row.prefixLength());
+    ((MapSerializer<Object, ?>) to).getKeySerializer().serialize(read, mapKey);
+    byte[] bytes = mapKey.getSharedBuffer();
+    key.set(row.keyGroup(), bytes, 0, row.prefixLength(), mapKey.length());
+    return !Arrays.equals(
+        bytes, 0, mapKey.length(), row.array(), row.offset(), row.offset() + row.length());
   }
 }

@@ -32,14 +32,18 @@ final class SerializerUpgrade {
   private final StateCatalog catalog;
   private final String operator;
   private final TtlTimeProvider clock;
+  private final boolean mapKeysEvolve;
 
   /**
    * Creates an instance.
    *
    * @param operator describes the operator in messages
    * @param clock gives values their timestamp if a state gets a TTL
+   * @param mapKeysEvolve whether the keys of maps may need a migration, as on Flink's heap backend
    */
-  SerializerUpgrade(StateCatalog catalog, String operator, TtlTimeProvider clock) {
+  SerializerUpgrade(
+      StateCatalog catalog, String operator, TtlTimeProvider clock, boolean mapKeysEvolve) {
+    this.mapKeysEvolve = mapKeysEvolve;
     this.catalog = catalog;
     this.operator = operator;
     this.clock = clock;
@@ -148,7 +152,9 @@ final class SerializerUpgrade {
     }
     TypeSerializerSnapshot<V> old =
         stored.read(CommonSerializerKeys.VALUE_SERIALIZER, catalog.loader());
-    if (stored.layout() == StateFormat.Layout.MAP && result.isCompatibleAfterMigration()) {
+    if (!mapKeysEvolve
+        && stored.layout() == StateFormat.Layout.MAP
+        && result.isCompatibleAfterMigration()) {
       checkMapKeys(state, (MapSerializer<?, ?>) serializer, (MapSerializerSnapshot<?, ?>) old);
     }
     return Optional.of(
@@ -169,22 +175,23 @@ final class SerializerUpgrade {
   private void migrate(String state, StateCatalog.Part part, RowConversion conversion)
       throws StateMigrationException {
     Rows rows = catalog.rows(state);
-    // Converting a queue's element changes its row key, so the cursor could meet the element twice.
-    // Converted elements therefore go to a temporary table first.
-    boolean moves = part.format().layout() == StateFormat.Layout.QUEUE;
-    Rows target = moves ? catalog.scratch() : rows;
+    // The cursor could meet a row twice if its key changes, so such rows go to a temporary table.
+    Rows scratch = null;
     RowCursor cursor = catalog.cursor(state, part.range(), BATCH_ROWS);
     while (cursor.next()) {
       conversion.convert(cursor.key(), cursor.value());
-      put(target, conversion.key(), conversion.value());
-      if (moves) {
+      if (conversion.hasMoved()) {
+        scratch = scratch == null ? catalog.scratch() : scratch;
+        put(scratch, conversion.key(), conversion.value());
         rows.delete(cursor.key());
+      } else {
+        put(rows, conversion.key(), conversion.value());
       }
     }
-    if (moves) {
+    if (scratch != null) {
       RowKey first = RowKey.firstOf(catalog.storedGroup(part.range().getStartKeyGroup()));
       int last = catalog.storedGroup(part.range().getEndKeyGroup());
-      for (RowCursor moved = target.cursor(first, last, BATCH_ROWS); moved.next(); ) {
+      for (RowCursor moved = scratch.cursor(first, last, BATCH_ROWS); moved.next(); ) {
         put(rows, moved.key(), moved.value());
       }
       catalog.dropScratch();
