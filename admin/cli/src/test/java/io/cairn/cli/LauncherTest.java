@@ -102,6 +102,11 @@ class LauncherTest {
       List<String> options = options(process, Map.of());
       assertEquals(wanted, options.stream().filter(o -> o.startsWith("--add-opens")).toList());
     }
+    assertEquals(
+        JavaOptions.EXPORTED_PACKAGES.stream()
+            .map(name -> "--add-exports=" + name + "=ALL-UNNAMED")
+            .toList(),
+        options("agent", Map.of()).stream().filter(o -> o.startsWith("--add-exports")).toList());
   }
 
   @Test

@@ -43,6 +43,18 @@ public final class JavaOptions {
           "java.util.concurrent.atomic",
           "java.util.concurrent.locks");
 
+  /** The packages that Flink's own scripts export, each after its module. */
+  public static final List<String> EXPORTED_PACKAGES =
+      List.of(
+          "java.base/sun.net.util",
+          "java.rmi/sun.rmi.registry",
+          "java.security.jgss/sun.security.krb5",
+          "jdk.compiler/com.sun.tools.javac.api",
+          "jdk.compiler/com.sun.tools.javac.file",
+          "jdk.compiler/com.sun.tools.javac.parser",
+          "jdk.compiler/com.sun.tools.javac.tree",
+          "jdk.compiler/com.sun.tools.javac.util");
+
   /** The environment variables from which every JVM takes options. */
   public static final List<String> VARIABLES =
       List.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS");
@@ -57,6 +69,9 @@ public final class JavaOptions {
     options.add("-Dcom.google.protobuf.use_unsafe_pre22_gencode=true");
     options.add("-Dsofa.middleware.log.disable=true");
     OPEN_PACKAGES.forEach(name -> options.add("--add-opens=java.base/" + name + "=ALL-UNNAMED"));
+    EXPORTED_PACKAGES.stream()
+        .filter(name -> ModuleLayer.boot().findModule(name.split("/", 2)[0]).isPresent())
+        .forEach(name -> options.add("--add-exports=" + name + "=ALL-UNNAMED"));
     if (Runtime.version().feature() >= WARNS_OF_NATIVE_CODE) {
       // RocksDB has native code. Netty, jraft and Hadoop's protobuf use Unsafe.
       options.add("--enable-native-access=ALL-UNNAMED");

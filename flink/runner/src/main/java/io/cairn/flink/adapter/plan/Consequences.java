@@ -17,6 +17,15 @@ public final class Consequences {
   /** The size in the configuration file that Flink ships, which is no wish of the user. */
   private static final String SHIPPED_PROCESS_SIZE = "1728m";
 
+  /** The options in that file, which every agent has too. */
+  private static final String SHIPPED_OPTIONS =
+      "--add-opens[= ]java.base/(java.(io|lang(.reflect)?|net|nio|text|time)|sun.nio.ch"
+          + "|java.util(.concurrent(.atomic|.locks)?)?)=ALL-UNNAMED"
+          + "|--add-exports[= ](java.base/sun.net.util|java.rmi/sun.rmi.registry"
+          + "|java.security.jgss/sun.security.krb5"
+          + "|jdk.compiler/com.sun.tools.javac.(api|file|parser|tree|util))=ALL-UNNAMED"
+          + "|-XX:\\+IgnoreUnrecognizedVMOptions";
+
   private static final List<Rule> RULES =
       List.of(
           new Rule(
@@ -26,7 +35,8 @@ public final class Consequences {
           new Rule(
               "env\\.java\\.(opts(?!\\.(client|historyserver|sql-gateway))|default-opts).*",
               Consequences::hasOwnOption,
-              "the job has the agents' JVM options, system properties and time zone" + USE_A_POOL),
+              "the job has the agents' system properties, time zone and JVM options (CAIRN_JAVA_OPTS)"
+                  + USE_A_POOL),
           new Rule(
               "containerized\\.(master|taskmanager)\\.env\\..*"
                   + "|env\\.(java\\.home|(hadoop|hbase)\\.conf\\.dir)"
@@ -79,10 +89,7 @@ public final class Consequences {
     return lines;
   }
 
-  /** The configuration file that Flink ships has only options that open the JDK's modules. */
   private static boolean hasOwnOption(String options) {
-    return !options
-        .replaceAll("--add-(opens|exports)[= ]\\S+|-XX:\\+IgnoreUnrecognizedVMOptions", "")
-        .isBlank();
+    return !options.replaceAll(SHIPPED_OPTIONS, "").isBlank();
   }
 }

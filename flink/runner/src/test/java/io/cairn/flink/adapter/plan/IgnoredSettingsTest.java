@@ -62,7 +62,13 @@ final class IgnoredSettingsTest {
 
   @Test
   void theConfigurationThatFlinkShipsCausesNoWarning() {
-    assertEquals(List.of(), warnings("env.java.opts.all", "--add-exports=a/b=C --add-opens=d/e=F"));
+    String shipped =
+        "--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED"
+            + " --add-opens=java.base/java.util.concurrent.locks=ALL-UNNAMED";
+    assertEquals(List.of(), warnings("env.java.opts.all", shipped));
+    assertLinesMatch(
+        List.of(".*CAIRN_JAVA_OPTS.*"),
+        warnings("env.java.opts.all", shipped + " --add-opens=java.base/java.math=ALL-UNNAMED"));
     assertEquals(List.of(), warnings("taskmanager.memory.process.size", "1728m"));
   }
 
