@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.flink.core.execution.SavepointFormatType;
 import org.apache.flink.runtime.checkpoint.OperatorSubtaskState;
 import org.apache.flink.runtime.state.IncrementalRemoteKeyedStateHandle;
 import org.apache.flink.runtime.state.KeyGroupsStateHandle;
@@ -57,6 +58,30 @@ final class RetainedCheckpointTest {
         left.keySet().stream(),
         Leftover::name,
         kind -> assertContinues(directory, kind, left.get(kind), merged.contains(kind) ? 1 : 3));
+  }
+
+  @Test
+  @Tag("full")
+  void aNativeSavepointThatLacksItsTimersIsRefused() throws Exception {
+    String root = directory.toString();
+    Leftover kind = Leftover.ROCKSDB_WITH_HEAP_TIMERS;
+    String savepoint =
+        OtherProcess.onFlink(
+            directory,
+            HEAP_MEBIBYTES,
+            flink ->
+                flink
+                    .start(kind.configure(trip(Path.of(root), "timers").leg(2, 600)))
+                    .readTo(200)
+                    .awaitEndedSubtask(Medley.RULES)
+                    .savepoint(SavepointFormatType.NATIVE)
+                    .toString());
+
+    String refusal =
+        RefusedSavepointTest.refusalOf(
+            kind.configure(trip(directory, "timers").leg(2, END)).from(savepoint));
+
+    assertTrue(refusal.startsWith("a native savepoint has no timers"), refusal);
   }
 
   private static Trip trip(Path directory, String name) {

@@ -135,7 +135,7 @@ final class JobControl {
             new CheckpointIds(
                 Math.max(0, restoredId),
                 restored.map(ControlState::checkpointOffset).orElse(0L),
-                plan.avoidsGaps()),
+                CheckpointIds.Gaps.of(plan, context.restoredJob().isPresent())),
             hasState || plan.takesAllCheckpoints());
     var services =
         new HostedCoordinator.Services(

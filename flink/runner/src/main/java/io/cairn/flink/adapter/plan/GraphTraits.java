@@ -33,23 +33,28 @@ final class GraphTraits {
       JobVertex vertex = vertices.get(index);
       int group = groups.indexOf(CoLocation.slotGroupOf(vertex, vertices)) + 1;
       settings.setString(Plan.SLOT_GROUP + index, Integer.toString(group));
-      nodesOf(vertex, graph, loader)
-          .forEach(
-              (id, node) -> {
-                settings.setString(Plan.DESCRIPTION + id.toHexString(), describe(node));
-                String meaning = Meanings.of(node, describe(node));
-                if (!meaning.isEmpty()) {
-                  settings.setString(Plan.MEANING + id.toHexString(), meaning);
-                }
-                if (Sinks.writesAtOnce(node)) {
-                  settings.setString(Plan.WRITES_AT_ONCE + id.toHexString(), "true");
-                } else if (Sinks.continuesFiles(node)) {
-                  settings.setString(Plan.CONTINUES_FILES + id.toHexString(), "true");
-                }
-              });
+      Map<OperatorID, StreamNode> nodes = nodesOf(vertex, graph, loader);
+      if (nodes.values().stream().allMatch(node -> node.getStateKeySerializer() == null)) {
+        settings.setString(Plan.WITHOUT_KEYS + index, "true");
+      }
+      nodes.forEach(
+          (id, node) -> {
+            settings.setString(Plan.DESCRIPTION + id.toHexString(), describe(node));
+            String meaning = Meanings.of(node, describe(node));
+            if (!meaning.isEmpty()) {
+              settings.setString(Plan.MEANING + id.toHexString(), meaning);
+            }
+            if (Sinks.writesAtOnce(node)) {
+              settings.setString(Plan.WRITES_AT_ONCE + id.toHexString(), "true");
+            } else if (Sinks.continuesFiles(node)) {
+              settings.setString(Plan.CONTINUES_FILES + id.toHexString(), "true");
+            }
+          });
     }
     if (Sinks.avoidGaps(graph.getStreamNodes())) {
       settings.setString(Plan.AVOIDS_GAPS, "true");
+    } else if (Sinks.walkGaps(graph.getStreamNodes())) {
+      settings.setString(Plan.WALKS_GAPS, "true");
     }
     // The control task cannot take back the splits of an InputFormat, or resend collected rows.
     // A region that restarts by itself could move away from the chains that are co-located with it.

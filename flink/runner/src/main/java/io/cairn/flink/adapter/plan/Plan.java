@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.apache.flink.api.common.ExecutionConfig;
 import org.apache.flink.configuration.CheckpointingOptions;
@@ -71,6 +72,12 @@ public record Plan(
 
   /** The key in the job's settings that says that a gap in the checkpoint ids does only harm. */
   static final String AVOIDS_GAPS = "cairn-runner.avoids-gaps";
+
+  /** The key in the job's settings that says that a sink works for each skipped checkpoint id. */
+  static final String WALKS_GAPS = "cairn-runner.walks-gaps";
+
+  /** Precedes the index of each vertex that has no keyed operator. */
+  static final String WITHOUT_KEYS = "cairn-runner.without-keys.";
 
   /** The key in the job's settings with a larger number of key groups than the vertices need. */
   static final String KEY_GROUPS = "cairn-runner.key-groups";
@@ -175,6 +182,11 @@ public record Plan(
     return jobConfiguration.containsKey(AVOIDS_GAPS);
   }
 
+  /** Returns whether the job has a sink that works for each skipped checkpoint id. */
+  public boolean walksGaps() {
+    return avoidsGaps() || jobConfiguration.containsKey(WALKS_GAPS);
+  }
+
   /** Returns whether checkpoints may be unaligned. */
   public boolean isUnaligned() {
     return jobConfiguration.containsKey(UNALIGNED);
@@ -240,24 +252,42 @@ public record Plan(
 
   /**
    * Returns Cairn's number of key groups: the least common multiple of the maximum parallelisms.
+   * Only chains with keys need that. The others count as far as there is room, so that a later
+   * version can give them keys.
    *
    * @throws JobDefinitionException if that number is too large for Cairn
    */
   public int keyGroups() {
     int groups = 1;
     for (Vertex vertex : vertices) {
-      int own = vertex.maxParallelism();
-      int multiple = groups / BigInteger.valueOf(groups).gcd(BigInteger.valueOf(own)).intValue();
-      if ((long) multiple * own > JobBuilder.MAX_KEY_GROUPS) {
-        throw new JobDefinitionException(
-            ("operator '%s' cannot run on Cairn: its maximum parallelism %d and those of the other"
-                    + " operators have no common multiple up to %d; give all operators the same"
-                    + " maximum parallelism, or powers of two")
-                .formatted(vertex.name(), own, JobBuilder.MAX_KEY_GROUPS));
+      if (!jobConfiguration.containsKey(WITHOUT_KEYS + vertex.index())) {
+        groups = commonMultiple(groups, vertex).orElseThrow(() -> withoutCommonMultiple(vertex));
       }
-      groups = multiple * own;
     }
     int former = Integer.parseInt(jobConfiguration.getString(KEY_GROUPS, "0"));
-    return former > 0 && former % groups == 0 ? former : groups;
+    if (former > 0 && former % groups == 0) {
+      return former;
+    }
+    for (Vertex vertex : vertices) {
+      groups = commonMultiple(groups, vertex).orElse(groups);
+    }
+    // No chain can have more tasks than there are key groups.
+    int widest = vertices.stream().mapToInt(Vertex::maxParallelism).max().orElse(1);
+    return groups * Math.min((widest - 1) / groups + 1, JobBuilder.MAX_KEY_GROUPS / groups);
+  }
+
+  private static OptionalInt commonMultiple(int groups, Vertex vertex) {
+    int own = vertex.maxParallelism();
+    long least =
+        (long) groups / BigInteger.valueOf(groups).gcd(BigInteger.valueOf(own)).intValue() * own;
+    return least > JobBuilder.MAX_KEY_GROUPS ? OptionalInt.empty() : OptionalInt.of((int) least);
+  }
+
+  private static JobDefinitionException withoutCommonMultiple(Vertex vertex) {
+    return new JobDefinitionException(
+        ("operator '%s' cannot run on Cairn: its maximum parallelism %d and those of the other"
+                + " operators with keys have no common multiple up to %d; give them the same"
+                + " maximum parallelism, or powers of two")
+            .formatted(vertex.name(), vertex.maxParallelism(), JobBuilder.MAX_KEY_GROUPS));
   }
 }

@@ -94,6 +94,7 @@ public final class Planner {
     if (restore.restoreSavepoint()) {
       FlinkSavepoint savepoint = FlinkSavepoint.read(restore.getRestorePath(), loader);
       dropped = savepoint.applyTo(job, mayDropState);
+      savepoint.requireTimers(given);
       origin = Optional.of(new Plan.Savepoint(savepoint.location()));
     }
 

@@ -54,15 +54,22 @@ final class Sinks {
    * with those in another system. The table formats do so, and an unknown committer may.
    */
   static boolean avoidGaps(Collection<StreamNode> nodes) {
-    List<Object> parts = nodes.stream().map(Sinks::mainPart).toList();
-    return parts.stream().anyMatch(part -> isA(KAFKA, part) && !writesAtOnce((Serializable) part))
-        && parts.stream()
+    return walkGaps(nodes)
+        && nodes.stream()
+            .map(Sinks::mainPart)
             .noneMatch(
                 part ->
                     isA(TABLES, part)
                         || (part instanceof SupportsCommitter
                             && !isA(KAFKA, part)
                             && !isA(FILES, part)));
+  }
+
+  /** Returns whether a job commits to Kafka, whose sink works for each skipped checkpoint id. */
+  static boolean walkGaps(Collection<StreamNode> nodes) {
+    return nodes.stream()
+        .map(Sinks::mainPart)
+        .anyMatch(part -> isA(KAFKA, part) && !writesAtOnce((Serializable) part));
   }
 
   /** Returns the shortest time after which Kafka aborts a transaction of the job, if it has any. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.apache.flink.configuration.Configuration;
 import org.apache.flink.runtime.OperatorIDPair;
 import org.apache.flink.runtime.checkpoint.CheckpointProperties;
 import org.apache.flink.runtime.checkpoint.OperatorState;
@@ -123,6 +124,26 @@ public final class FlinkSavepoint {
   public List<String> applyTo(JobGraph job, boolean allowNonRestoredState)
       throws SavepointRefusedException {
     return new SavepointCheck(this, job).run(allowNonRestoredState);
+  }
+
+  /** Refuses a native savepoint that was taken while RocksDB's timers were on the heap. */
+  public void requireTimers(Configuration settings) throws SavepointRefusedException {
+    String key = "state.backend.rocksdb.timer-service.factory";
+    if (isCheckpoint() || !settings.getString(key, "").equalsIgnoreCase("HEAP")) {
+      return;
+    }
+    try {
+      for (OperatorState state : metadata().getOperatorStates()) {
+        if (FormatCheck.mayLackTimers(state, loader())) {
+          throw new IOException(
+              ("a native savepoint has no timers if %s is HEAP: take one with 'flink savepoint"
+                      + " --type canonical', or remove that setting if the job has no timers")
+                  .formatted(key));
+        }
+      }
+    } catch (IOException e) {
+      throw new SavepointRefusedException(location(), e);
+    }
   }
 
   /** Returns the state of an operator's coordinator, or null if the savepoint has none. */

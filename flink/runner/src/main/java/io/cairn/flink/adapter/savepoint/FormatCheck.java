@@ -63,6 +63,26 @@ final class FormatCheck {
     }
   }
 
+  /**
+   * Returns whether a native savepoint may lack the timers of this operator. RocksDB's backend
+   * leaves out those that are on the heap, and then has no table for them.
+   */
+  static boolean mayLackTimers(OperatorState state, ClassLoader loader) throws IOException {
+    for (OperatorSubtaskState subtask : state.getStates()) {
+      for (KeyedStateHandle handle : subtask.getManagedKeyedState()) {
+        if (handle instanceof IncrementalRemoteKeyedStateHandle database
+            && !subtask.getRawKeyedState().hasState()
+            && KeyedTarget.readHeader(database.getMetaDataStateHandle(), loader)
+                .getStateMetaInfoSnapshots()
+                .stream()
+                .noneMatch(one -> one.getBackendStateType() == BackendStateType.PRIORITY_QUEUE)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
   private static void checkManaged(KeyedStateHandle handle, String owner, ClassLoader loader)
       throws IOException {
     if (handle instanceof ChangelogStateBackendHandle) {

@@ -2,6 +2,7 @@ package io.cairn.flink.adapter.savepoint;
 
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.flink.core.fs.FSDataInputStream;
 import org.apache.flink.core.fs.FileStatus;
 import org.apache.flink.core.fs.FileSystem;
 import org.apache.flink.core.fs.Path;
@@ -153,9 +155,19 @@ final class SavepointFiles {
     } catch (FileNotFoundException e) {
       throw new IOException("its file %s is missing: %s".formatted(name, wayOut), e);
     }
-    if (length < recorded) {
+    if (length < recorded && !hasByteAt(file, recorded - 1)) {
       throw new IOException(
           "its file %s has only %d of %d bytes: %s".formatted(name, length, recorded, wayOut));
+    }
+  }
+
+  /** HDFS lists too short a length for a file that Flink has synced and not closed. */
+  private static boolean hasByteAt(Path file, long position) throws IOException {
+    try (FSDataInputStream in = file.getFileSystem().open(file)) {
+      in.seek(position);
+      return in.read() >= 0;
+    } catch (EOFException e) {
+      return false;
     }
   }
 }

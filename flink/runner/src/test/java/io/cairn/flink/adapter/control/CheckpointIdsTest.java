@@ -9,7 +9,11 @@ class CheckpointIdsTest {
   private static final long GAP = RestoredLogGap.CHECKPOINT_IDS;
 
   private static CheckpointIds begun(long restored, long offset, boolean avoidsGaps, long first) {
-    CheckpointIds ids = new CheckpointIds(restored, offset, avoidsGaps);
+    CheckpointIds ids =
+        new CheckpointIds(
+            restored,
+            offset,
+            avoidsGaps ? CheckpointIds.Gaps.ONLY_SMALL : CheckpointIds.Gaps.NOT_OF_RESTORED_LOGS);
     ids.begin(first);
     return ids;
   }
@@ -36,6 +40,13 @@ class CheckpointIdsTest {
   void aReturnToOlderStateGetsNewIdsAlsoAcrossARestoredLog() {
     long committed = begun(5_000, 0, false, GAP + 5_001).flinkId(GAP + 5_010);
     assertEquals(committed + 1, begun(7, 0, false, GAP + 5_011).flinkId(GAP + 5_011));
+  }
+
+  @Test
+  void aReturnToOlderStateGetsNewIdsAfterMillionsOfCheckpoints() {
+    CheckpointIds ids = new CheckpointIds(7, 0, CheckpointIds.Gaps.ALL);
+    ids.begin(3 * GAP + 11);
+    assertEquals(3 * GAP + 11, ids.flinkId(3 * GAP + 11));
   }
 
   @Test

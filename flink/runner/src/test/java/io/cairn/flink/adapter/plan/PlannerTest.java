@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.streaming.api.datastream.DataStream;
@@ -111,7 +112,20 @@ final class PlannerTest {
                 }));
     assertRefused(
         "have no common multiple up to 32768",
-        () -> plan(Map.of(), in -> in.rebalance().map(n -> n).setMaxParallelism(1001)));
+        () ->
+            plan(
+                Map.of(),
+                in -> in.keyBy(n -> n).sum(0).keyBy(n -> -n).sum(0).setMaxParallelism(1001)));
+  }
+
+  @Test
+  void chainsWithoutKeysCountForTheKeyGroupsOnlyAsFarAsThereIsRoom() {
+    IntUnaryOperator groups =
+        max -> plan(Map.of(), in -> in.keyBy(n -> n).sum(0).setMaxParallelism(max)).keyGroups();
+
+    assertEquals(9_600, groups.applyAsInt(300));
+    assertEquals(1_500, groups.applyAsInt(1_500));
+    assertEquals(32_767, groups.applyAsInt(32_767));
   }
 
   @Test
