@@ -50,6 +50,9 @@ class TypedAnswersTest {
           Map.entry(
               CLI_TESTS + "admin/DescribedApi",
               "the server that is made from the API's description"),
+          Map.entry(
+              "chaos-tests/src/test/java/io/cairn/chaos/OlderStateIT",
+              "the reader of the output of 'cairn state'"),
           Map.entry(CLI_TESTS + "admin/SubmitLibrariesTest", "the test of a request's format"),
           Map.entry(
               CLI_TESTS + "status/StatusCommandTest",

@@ -13,6 +13,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Plays a user who upgrades a job and rolls it back, while the job is under backpressure and often
@@ -21,6 +22,7 @@ import java.util.regex.Pattern;
 public final class ChangeRun {
   private static final Pattern ADVICE =
       Pattern.compile("(--drop-state|--drop-component) ([a-z][\\w/.-]*\\w)");
+  private static final String KEEPS_OLD_KEYS = "/cairn.keys";
   private static final Duration LOOK = Duration.ofMillis(500);
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
@@ -116,7 +118,7 @@ public final class ChangeRun {
     records.add(next);
     List<String> upgrade =
         command("upgrade", bed.code().jar().toString(), "--set", CountedJob.VERSION + "=" + next);
-    if (random.nextInt(6) == 0 && isPlain(old, next)) {
+    if (random.nextInt(6) == 0 && isPlain(old, next) && !rekeys(old, next)) {
       withdraw(upgrade, next);
     } else if (change(upgrade, next) && random.nextInt(5) > 0) {
       change(
@@ -186,7 +188,12 @@ public final class ChangeRun {
     for (int tries = 1; ; tries++) {
       Testbed.Result result = cairn(words);
       tally.add(Tally.COMMANDS);
-      if (mustBeExact(words, target, trouble)) {
+      // Other keys need a consent, after which the change must lose nothing.
+      boolean asksAboutKeys =
+          rekeys(present, target)
+              && advice(result.text())
+                  .anyMatch(option -> option.endsWith(KEEPS_OLD_KEYS) && !words.contains(option));
+      if (!asksAboutKeys && mustBeExact(words, target, trouble)) {
         tally.add("changes that must be exact");
         require(result.exitCode() == 0 && !repeats(result), "an exact change is not made");
       }
@@ -241,6 +248,11 @@ public final class ChangeRun {
     return from.lostIn(to).isEmpty() && (to.wide() || !from.wide());
   }
 
+  private static boolean rekeys(Version from, Version to) {
+    return from.stages().stream()
+        .anyMatch(was -> to.node(was.id()).filter(now -> now.keys() != was.keys()).isPresent());
+  }
+
   /** Says which changes must succeed at once, as they do in release 0.5.0. */
   private boolean mustBeExact(List<String> words, Version target, Trouble trouble) {
     boolean checkFails =
@@ -287,18 +299,23 @@ public final class ChangeRun {
       return words.add("--yes");
     }
     int before = words.size();
-    ADVICE
-        .matcher(refusal)
-        .results()
-        .map(found -> found.group(1) + "=" + found.group(2))
-        .distinct()
-        .filter(option -> !words.contains(option))
-        .forEachOrdered(words::add);
+    advice(refusal).filter(option -> !words.contains(option)).forEachOrdered(words::add);
     if (words.size() == before && refusal.contains("--to-cut") && !words.contains("--to-cut")) {
       words.removeIf(word -> word.equals("--keep-state") || word.startsWith("--drop-"));
       return words.add("--to-cut");
     }
     return words.size() > before;
+  }
+
+  /** Returns the options that a refusal names. Where it may, the user keeps an operator's state. */
+  private static Stream<String> advice(String refusal) {
+    List<String> named =
+        ADVICE
+            .matcher(refusal)
+            .results()
+            .map(found -> found.group(1) + "=" + found.group(2))
+            .toList();
+    return named.stream().distinct().filter(option -> !named.contains(option + KEEPS_OLD_KEYS));
   }
 
   private void noteConsent(
@@ -313,7 +330,7 @@ public final class ChangeRun {
       }
     }
     for (String word : words) {
-      if (word.startsWith("--drop-state=")) {
+      if (word.startsWith("--drop-state=") && !word.endsWith(KEEPS_OLD_KEYS)) {
         String operator = word.split("[=/]", -1)[1];
         if (mayLose(present.node(operator).orElseThrow(), trouble, result)) {
           tally.add("consents to a loss");

@@ -48,7 +48,6 @@ final class MessageReader<T> {
    */
   private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  private final TopicInput<T> input;
   private final TopicInput.Reading<T> form;
   private final String operator;
   private final boolean refusesTombstones;
@@ -59,7 +58,6 @@ final class MessageReader<T> {
   private long awaitedSinceNanos;
 
   MessageReader(TopicInput<T> input, TopicInput.Reading<T> form, TaskContext context) {
-    this.input = input;
     this.form = form;
     this.refusesTombstones = form instanceof ValueReading && input.refusesTombstones();
     this.operator = context.operatorId();

@@ -43,9 +43,6 @@ public final class JobClient {
   private final String queries;
   private final String commands;
 
-  /** The id by which the caller has named the job, or 0 if the caller gave a text. */
-  private final long id;
-
   /** Whether the job is given by a number that could be one job's id and another job's name. */
   private final boolean ambiguous;
 
@@ -53,7 +50,6 @@ public final class JobClient {
     this.calls = calls;
     this.queries = "jobs/" + id; // In a query, a number is always an id.
     this.commands = "jobs/id:" + id;
-    this.id = id;
     this.ambiguous = false;
   }
 
@@ -63,7 +59,6 @@ public final class JobClient {
     this.calls = calls;
     this.queries = "jobs/" + job.substring(0, start) + Calls.segment("job", job.substring(start));
     this.commands = queries;
-    this.id = 0;
     this.ambiguous = NUMBER.matcher(job).matches();
   }
 

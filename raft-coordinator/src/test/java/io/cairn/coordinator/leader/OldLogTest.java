@@ -223,7 +223,7 @@ class OldLogTest {
     awaitHeld();
 
     assertEquals(JobStatus.CANCELLED, job(1).status());
-    assertEquals("nightly", job(1).completed().get(1).savepoint().name());
+    assertEquals("nightly", job(1).existing(job(1).newestCompleted()).savepoint().name());
     assertEquals(JobStatus.HELD, job(2).status());
     assertEquals(next, job(2).spec());
   }

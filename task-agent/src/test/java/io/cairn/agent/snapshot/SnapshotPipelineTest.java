@@ -78,7 +78,11 @@ class SnapshotPipelineTest {
         before.record(id(checkpoint));
       }
       SnapshotHandle uploaded =
-          SnapshotHandle.newBuilder().setSegment("segments/2-1-a1-u.seg").build();
+          SnapshotHandle.newBuilder()
+              .setSegment("segments/2-1-a1-u.seg")
+              .addSegments("segments/2-1-a1-u.seg")
+              .setIndexLength(1)
+              .build();
       before.recordHandle(id(2), uploaded);
 
       LocalSnapshots local = LocalSnapshots.open(root.resolve("snapshots"));

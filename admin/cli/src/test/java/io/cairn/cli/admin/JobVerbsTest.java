@@ -160,15 +160,13 @@ class JobVerbsTest {
   }
 
   @Test
-  void drainCountsTasksAndFallsBackToSlots() {
+  void drainCountsTasksAndNotSlots() {
     api.record("GET /api/v1/jobs", 200, "{\"jobs\":[]}");
     api.record("POST /api/v1/agents/a1/drain", 200, "{}");
     api.record(
         "GET /api/v1/agents", 200, "{\"agents\":[{\"id\":\"a1\",\"usedSlots\":2,\"tasks\":5}]}");
     assertEquals(ExitCode.OK, run("agent", "drain", "a1"));
-    api.record("GET /api/v1/agents", 200, "{\"agents\":[{\"id\":\"a1\",\"usedSlots\":2}]}");
-    assertEquals(ExitCode.OK, run("agent", "drain", "a1"));
-    assertTrue(out.toString().matches("(?s).* 5 tasks .*\n.* 2 tasks .*"), out.toString());
+    assertTrue(out.toString().contains(" 5 tasks "), out.toString());
   }
 
   @Test

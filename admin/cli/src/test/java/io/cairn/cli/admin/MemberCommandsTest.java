@@ -1,7 +1,6 @@
 package io.cairn.cli.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.cli.CairnMain;
@@ -130,40 +129,6 @@ final class MemberCommandsTest {
     assertEquals("degraded  leader c1  term 3  index 86  state ff\n\n" + TABLE, out.toString());
     api.record("GET /api/v1/health", 200, answer.formatted("ok"));
     assertEquals(ExitCode.OK, run("health"));
-  }
-
-  /** An answer of health or members with one member. An older release sends no second hash. */
-  private static String compared(String status, String verdict, String admin, String hash) {
-    String member = "{'id':'%s','admin':'%s','role':'FOLLOWER','verdict':'%s'%s}";
-    String field = hash.isEmpty() ? "" : ",'hashWithoutTexts':'" + hash + "'";
-    return "{'status':'%s','members':[%s]}"
-        .formatted(status, member.formatted("c2", admin, verdict, field))
-        .replace('\'', '"');
-  }
-
-  @Test
-  void theVerdictOfANewerCoordinatorIsPreferred() throws Exception {
-    try (RecordedApi newer = new RecordedApi()) {
-      for (String route : List.of("GET /api/v1/health", "GET /api/v1/members")) {
-        api.record(route, 200, compared("diverged", "DIFFERS", newer.address(), ""));
-        newer.record(route, 200, compared("ok", "OK", newer.address(), "ff"));
-      }
-      assertEquals(ExitCode.OK, run("health"));
-      assertEquals(ExitCode.OK, run("member", "list"));
-      assertFalse(out.toString().contains("DIFFERS"), out.toString());
-
-      newer.record("GET /api/v1/health", 200, compared("diverged", "DIFFERS", api.address(), "ff"));
-      assertEquals(ExitCode.FAILED, run("health"));
-      assertTrue(out.toString().contains("DIFFERS"), out.toString());
-      assertFalse(out.toString().contains("void"), out.toString());
-    }
-  }
-
-  @Test
-  void aDifferenceThatANewerCoordinatorFindsIsNotAskedAboutAgain() {
-    api.record("GET /api/v1/health", 200, compared("diverged", "DIFFERS", api.address(), "ff"));
-    assertEquals(ExitCode.FAILED, run("health"));
-    assertEquals(List.of("GET /api/v1/health "), api.asked());
   }
 
   @Test

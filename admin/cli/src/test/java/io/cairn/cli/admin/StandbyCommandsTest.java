@@ -55,8 +55,8 @@ class StandbyCommandsTest {
     return line.execute(all.toArray(new String[0]));
   }
 
-  private static String agents(int usedSlots) {
-    return "{\"agents\":[{\"id\":\"a1\",\"usedSlots\":%d}]}".formatted(usedSlots);
+  private static String agents(int tasks) {
+    return "{\"agents\":[{\"id\":\"a1\",\"tasks\":%d}]}".formatted(tasks);
   }
 
   private static String job(String state, String more) {
@@ -143,12 +143,6 @@ class StandbyCommandsTest {
   }
 
   @Test
-  void aDrainWorksWithCoordinatorsThatKnowNoCopies() {
-    assertEquals(ExitCode.OK, run("agent", "drain", "a1", "--wait", "--timeout", "0"));
-    assertEquals("", err.toString());
-  }
-
-  @Test
   void aRescaleOutlastsItsTimeoutWhileTheCopyingAdvances() {
     String rescale = "\"rescale\":{\"phase\":\"CUT\"},";
     api.record("POST /api/v1/jobs/count/rescale", 200, "{}");
@@ -177,21 +171,6 @@ class StandbyCommandsTest {
     words.add("--standby-copies=1");
     assertEquals(ExitCode.OK, run(words.toArray(String[]::new)));
     assertTrue(api.asked().toString().contains("\"standbyCopies\":1"));
-    // A coordinator before 0.4.0 refuses the setting. Only a job without standbys can do without
-    // it.
-    api.record(
-        "POST /api/v1/jobs", 400, "{\"detail\":\"policy.standbyCopies: is not a known field\"}");
-    for (String copies : List.of("1", "0")) {
-      api.asked().clear();
-      words.set(words.size() - 1, "--standby-copies=" + copies);
-      assertEquals(ExitCode.FAILED, run(words.toArray(String[]::new)));
-      assertEquals(
-          copies.equals("0") ? List.of(true, false) : List.of(true),
-          api.asked().stream()
-              .filter(call -> call.startsWith("POST /api/v1/jobs"))
-              .map(call -> call.contains("standbyCopies"))
-              .toList());
-    }
     words.set(words.size() - 1, "--standby-copies=2");
     assertEquals(ExitCode.USAGE, run(words.toArray(String[]::new)));
   }

@@ -18,9 +18,8 @@ class ExplorerTest {
   static Set<String> check(List<Scope> scopes) {
     Set<String> reached = new TreeSet<>();
     for (Scope scope : scopes) {
-      long begun = System.nanoTime();
       Explorer.Coverage coverage = Explorer.check(scope);
-      System.out.printf("%s: %s in %.1f s%n", scope, coverage, (System.nanoTime() - begun) / 1e9);
+      System.out.println(scope + ": " + coverage);
       reached.addAll(coverage.commands());
     }
     return reached;
