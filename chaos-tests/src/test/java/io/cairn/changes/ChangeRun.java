@@ -257,7 +257,9 @@ public final class ChangeRun {
   private boolean mustBeExact(List<String> words, Version target, Trouble trouble) {
     boolean checkFails =
         bed.checksStores() && !conditions.unreachable().isEmpty() && !words.contains("--no-check");
-    if (words.contains("--to-cut") || trouble == Trouble.NEXT_FAILS || checkFails) {
+    // The old version would not find the state that lies under the new keys.
+    boolean needsCut = !words.contains("upgrade") && rekeys(present, target);
+    if (needsCut || words.contains("--to-cut") || trouble == Trouble.NEXT_FAILS || checkFails) {
       return false;
     }
     if (trouble != Trouble.NONE) {

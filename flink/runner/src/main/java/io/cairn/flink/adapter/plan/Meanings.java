@@ -6,12 +6,19 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.apache.flink.api.common.functions.RichFunction;
 import org.apache.flink.api.common.typeutils.TypeSerializer;
 import org.apache.flink.api.java.functions.KeySelector;
 import org.apache.flink.core.memory.DataOutputSerializer;
 import org.apache.flink.core.memory.DataOutputView;
+import org.apache.flink.streaming.api.checkpoint.CheckpointedFunction;
 import org.apache.flink.streaming.api.functions.aggregation.AggregationFunction;
 import org.apache.flink.streaming.api.graph.StreamNode;
+import org.apache.flink.streaming.api.operators.AbstractUdfStreamOperator;
+import org.apache.flink.streaming.api.operators.SimpleOperatorFactory;
+import org.apache.flink.streaming.api.operators.StreamFilter;
+import org.apache.flink.streaming.api.operators.StreamFlatMap;
+import org.apache.flink.streaming.api.operators.StreamMap;
 import org.apache.flink.streaming.api.windowing.assigners.WindowAssigner;
 import org.apache.flink.util.InstantiationUtil;
 
@@ -41,10 +48,10 @@ public final class Meanings {
     void write(MadeUpRecords madeUp, DataOutputView out) throws Exception;
   }
 
-  /** Returns the aspects of an operator, one in each line. An operator without keys has none. */
+  /** Returns the aspects of an operator, one in each line. One without keyed state has none. */
   static String of(StreamNode node, String description) {
     KeySelector<?, ?>[] selectors = node.getStatePartitioners();
-    if (selectors == null || selectors.length == 0) {
+    if (selectors == null || selectors.length == 0 || isStateless(node)) {
       return "";
     }
     if (SQL_LINE.matcher(description).matches()) {
@@ -65,6 +72,17 @@ public final class Meanings {
       }
     }
     return aspects.toString();
+  }
+
+  /** Only a rich or a checkpointed function can reach the state of these operators. */
+  private static boolean isStateless(StreamNode node) {
+    return node.getOperatorFactory() instanceof SimpleOperatorFactory<?> factory
+        && factory.getOperator() instanceof AbstractUdfStreamOperator<?, ?> operator
+        && (operator instanceof StreamMap
+            || operator instanceof StreamFlatMap
+            || operator instanceof StreamFilter)
+        && !(operator.getUserFunction() instanceof RichFunction
+            || operator.getUserFunction() instanceof CheckpointedFunction);
   }
 
   /** Returns the aspects that follow from an operator's description alone. */

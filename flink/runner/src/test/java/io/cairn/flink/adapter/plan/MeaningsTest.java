@@ -64,6 +64,11 @@ public final class MeaningsTest {
   }
 
   @Test
+  void theKeysOfAFunctionWithoutStateMayChange() {
+    assertEquals("", ofSales(sales -> sales.keyBy(sale -> sale.shop).map(sale -> sale.cents)));
+  }
+
+  @Test
   void anotherAggregationDiffers() {
     Optional<String> other = Optional.of("its aggregation gives other results");
     assertEquals(other, afterSumByShop(sales -> sales.keyBy(sale -> sale.shop).max("cents")));
