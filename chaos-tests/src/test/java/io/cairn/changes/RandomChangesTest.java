@@ -47,7 +47,7 @@ class RandomChangesTest {
   @Test
   void aTaskThatDiscardsRecordsWithNewKeysIsFound() throws Exception {
     assertFindsLoss(
-        54,
+        233,
         "io.cairn.agent.task.RestoredRecords",
         MemberSubstitution.relaxed().method(named("hasKeyedState")).stub().on(named("loss")));
   }

@@ -96,9 +96,9 @@ class DistributionIT {
     assertEquals(List.of(), javadoc.pagesWithInternals());
     assertEquals(List.of(), javadoc.brokenLinks());
 
-    String alias = javadoc.page("io/cairn/api/TaskList.Sharing.html");
-    assertTrue(alias.contains("id=\"values()\""), "the page of an offered type is missing");
-    assertFalse(alias.contains("redistribution()"), "the method is internal");
+    String builder = javadoc.page("io/cairn/api/JobBuilder.html");
+    assertTrue(builder.contains("id=\"keyGroups(int)\""), "an offered method is missing");
+    assertFalse(builder.contains("bareGraph()"), "the method is internal");
   }
 
   @Test
