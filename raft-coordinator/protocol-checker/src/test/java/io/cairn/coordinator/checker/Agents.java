@@ -22,10 +22,12 @@ import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.RunningCheckpoint;
 import io.cairn.storage.snapshot.AppendRule;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,7 @@ final class Agents {
     moves.add(Move.of(PROGRESS, () -> view(world), "the agent gets the present view"));
     for (SnapshotId id : world.agent().writing().keySet()) {
       moves.add(Move.of(PROGRESS, () -> written(world, id), "the upload of %s ends", id));
+      moves.add(Move.of(FAULT, () -> fails(world, id), "the upload of %s fails", id));
     }
     for (Fact.Acked ack : world.all(Fact.Acked.class)) {
       moves.add(Move.of(PROGRESS, () -> arrives(world, ack), "the ack of %s arrives", ack.id()));
@@ -57,6 +60,7 @@ final class Agents {
   /** One input of the machine. It carries out the actions on a copy of the agent. */
   private static final class Step implements JobUploads.Actions<SnapshotHandle> {
     final Agent agent;
+    final Set<SnapshotId> cancelled = new HashSet<>();
     private World world;
 
     Step(World world, Agent.@Nullable OpenSegment open) {
@@ -70,7 +74,10 @@ final class Agents {
 
     @Override
     public void upload(SnapshotId id, RunningCheckpoint running, @Nullable SnapshotHandle base) {
-      unless(agent.disk().containsKey(id), "agent: %s is uploaded, and not on the disk", id);
+      unless(
+          Optional.empty().equals(agent.disk().get(id)),
+          "agent: %s is uploaded, and is not on the disk, or is in the store",
+          id);
       unless(!agent.writing().containsKey(id), "agent: %s is uploaded twice", id);
       CheckpointState named = world.state().get(new CheckpointId(running.getBaseCheckpoint()));
       SnapshotHandle expected = named == null ? null : named.tasks().handles().get(id.task());
@@ -95,6 +102,7 @@ final class Agents {
     @Override
     public void cancel(SnapshotId id) {
       unless(!isAwaited(world, id), "agent: %s is cancelled, and its checkpoint waits for it", id);
+      cancelled.add(id);
     }
 
     World done() {
@@ -124,6 +132,16 @@ final class Agents {
     Step step = new Step(world);
     step.agent.disk().put(idOf(snapshot), Optional.empty());
     step.agent.machine().taken(idOf(snapshot), step);
+    // The leader does not repeat a view, so the upload must not wait for another one.
+    JobView view = step.agent.machine().view();
+    boolean wanted =
+        view != null
+            && view.getRunningList().stream()
+                .anyMatch(one -> one.getCheckpointId() == snapshot.of().id().value());
+    unless(
+        !wanted || step.agent.writing().containsKey(idOf(snapshot)),
+        "agent: the upload of %s does not begin",
+        idOf(snapshot));
     return step.done();
   }
 
@@ -163,6 +181,13 @@ final class Agents {
     }
     Step step = new Step(world);
     step.agent.machine().view(view.build(), step);
+    for (SnapshotId id : world.agent().writing().keySet()) {
+      unless(
+          world.agent().machine().isUploading(id)
+              == (step.agent.machine().isUploading(id) || step.cancelled.contains(id)),
+          "agent: the upload of %s is dropped, and not stopped",
+          id);
+    }
     World next = step.done();
     if (open.isEmpty()) {
       checkNothingIsLeft(next);
@@ -209,6 +234,25 @@ final class Agents {
     step.agent.disk().replace(id, Optional.of(handle));
     step.agent.machine().uploaded(id, handle, step);
     return step.done();
+  }
+
+  private static World fails(World world, SnapshotId id) {
+    Step step = new Step(world);
+    step.agent.writing().remove(id);
+    boolean declines = step.agent.machine().failed(id);
+    unless(
+        declines == world.agent().machine().isUploading(id),
+        "agent: the failure of %s is %s",
+        id,
+        declines ? "reported after its end" : "not reported");
+    CheckpointId checkpoint = new CheckpointId(id.checkpointId());
+    Attempt sender = new Attempt(id.attempt());
+    return declines
+        ? step.done()
+            .apply(
+                new Taking.Decline(
+                    checkpoint, sender, id.task(), Leaders.CAUSE, TaskAttempts.WHOLE))
+        : step.done();
   }
 
   private static World arrives(World world, Fact.Acked ack) {

@@ -10,6 +10,7 @@ import io.cairn.coordinator.protocol.CheckpointStatus;
 import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.store.FoundCheckpoint;
+import io.cairn.coordinator.store.StoreReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,7 +33,7 @@ final class LostLog {
   private record Key(List<Fact.OfStore> facts, ByteString ended) {}
 
   /** What the reader has chosen. Without a checkpoint, the id is NONE and there are no handles. */
-  private record Choice(CheckpointId id, List<SnapshotHandle> handles) {}
+  private record Choice(CheckpointId id, List<SnapshotHandle> handles, boolean completed) {}
 
   long storesRead() {
     return read.size();
@@ -47,6 +48,10 @@ final class LostLog {
       unless(
           choice.id().isNone() || chosen == null || chosen.status() != CheckpointStatus.DISCARDED,
           "lost log: a restore may choose checkpoint %s, whose files are deleted",
+          choice.id());
+      unless(
+          !choice.completed() || world.has(new Fact.Completed(choice.id())),
+          "lost log: the store shows checkpoint %s as completed, and the log does not",
           choice.id());
       try {
         var unused = Output.restore(world.scope(), world, choice.handles());
@@ -82,10 +87,20 @@ final class LostLog {
 
   private static Choice read(List<StoreContents.File> files) {
     try {
-      FoundCheckpoint point = StoreContents.reader(files).restorePoint(StoreContents.DIRECTORY);
-      return point == null
-          ? new Choice(CheckpointId.NONE, List.of())
-          : new Choice(point.metadata().checkpoint(), point.metadata().handles());
+      StoreReader reader = StoreContents.reader(files);
+      FoundCheckpoint point = reader.restorePoint(StoreContents.DIRECTORY);
+      if (point == null) {
+        return new Choice(CheckpointId.NONE, List.of(), false);
+      }
+      StoreReader.Status status = reader.status(point.directory());
+      unless(
+          status != StoreReader.Status.ABSENT
+              && (status == StoreReader.Status.COMPLETED) == point.completed(),
+          "lost log: %s is read, and is %s",
+          point.directory(),
+          status);
+      return new Choice(
+          point.metadata().checkpoint(), point.metadata().handles(), point.completed());
     } catch (IOException e) {
       throw new Violation("lost log: the store cannot be read: " + e.getMessage());
     }

@@ -11,10 +11,15 @@ import io.cairn.coordinator.protocol.Decision;
 import io.cairn.coordinator.protocol.JobCheckpoints;
 import io.cairn.coordinator.protocol.Retention;
 import io.cairn.coordinator.protocol.StepResult;
+import io.cairn.coordinator.protocol.Taking;
 import io.cairn.coordinator.protocol.snapshot.Ack;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.snapshot.SnapshotPhase;
+import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** What single commands must achieve, beyond the invariants of every step. */
 final class Outcomes {
@@ -25,12 +30,73 @@ final class Outcomes {
     if (command instanceof Acknowledge batch) {
       checkBatch(before, batch, after);
     } else if (command instanceof Cleanup.Retain retain) {
-      checkRetention(before.retained(), retain.retention(), after);
+      checkRetention(retained(before), retain.retention(), after);
     } else if (command instanceof Decision.Complete complete && step.refusal() == null) {
       checkCompletion(before, complete, after);
     } else if (command instanceof Cleanup.FilesDeleted deleted) {
       checkDeletion(before, deleted, after);
+    } else if (command instanceof Cleanup.FilesMissing lost) {
+      unless(
+          after.files().missing().all().containsAll(lost.segments()),
+          "invariant 4: the loss of %s is not recorded",
+          lost.segments());
+    } else if (command instanceof Cleanup.Forget forget) {
+      checkForgetting(before.get(forget.id()), after);
+    } else if (command instanceof Taking.Report report) {
+      checkReport(report, after.get(report.id()));
+    } else if (command instanceof Taking.Salvage salvage) {
+      checkSalvage(before.existing(salvage.id()), step.refusal() == null);
     }
+    for (CheckpointState open : after.unfinished()) {
+      unless(
+          !after.isDoomed(open) || after.files().missing().size() > 0,
+          "invariant 2: checkpoint %s is doomed, and no file is missing",
+          open.id());
+    }
+  }
+
+  private static List<CheckpointState> retained(JobCheckpoints state) {
+    List<CheckpointState> all = new ArrayList<>(state.live().values());
+    all.removeIf(one -> one.status() != CheckpointStatus.COMPLETED || one.kind().isSavepoint());
+    return all;
+  }
+
+  private static void checkForgetting(@Nullable CheckpointState was, JobCheckpoints after) {
+    if (was == null) {
+      return;
+    }
+    boolean forgotten = after.get(was.id()) == null;
+    unless(
+        was.status() == CheckpointStatus.DISCARDED
+            ? forgotten
+            : !(forgotten && was.kind().isSavepoint()),
+        "cleanup: checkpoint %s is %s, and %s",
+        was.id(),
+        was.status(),
+        forgotten ? "forgotten with its directory" : "stays for ever");
+  }
+
+  private static void checkReport(Taking.Report report, @Nullable CheckpointState open) {
+    if (open != null && open.status().wantsAcks() && open.attempt().equals(report.sender())) {
+      unless(
+          hasSnapshot(open, report.task()),
+          "invariant 2: checkpoint %s has lost the report of task %d",
+          open.id(),
+          report.task());
+    }
+  }
+
+  private static void checkSalvage(CheckpointState open, boolean salvaged) {
+    boolean local = IntStream.range(0, open.taskCount()).allMatch(task -> hasSnapshot(open, task));
+    unless(
+        salvaged || !local || !open.kind().isProgress(),
+        "invariant 2: checkpoint %s is given up with every snapshot on a disk",
+        open.id());
+  }
+
+  private static boolean hasSnapshot(CheckpointState open, int task) {
+    TaskProgress row = open.tasks().get(task);
+    return row != null && row.phase() != SnapshotPhase.STARTED;
   }
 
   private static void checkBatch(JobCheckpoints before, Acknowledge batch, JobCheckpoints after) {
@@ -42,6 +108,12 @@ final class Outcomes {
               .next();
     }
     unless(single.equals(after), "invariant 2: a batch differs from its acks one by one");
+    for (Ack ack : batch.acks()) {
+      unless(
+          after.equals(before)
+              || ack.handle().segments().stream().noneMatch(before.files().missing()::contains),
+          "invariant 4: an ack that names a missing file counts");
+    }
   }
 
   private static void checkCompletion(
@@ -51,8 +123,18 @@ final class Outcomes {
         completed.lacksReplicas() == complete.lacksReplicas(),
         "retention: checkpoint %s has forgotten how many replicas it has",
         complete.id());
+    unless(
+        completed.wasCompleted() && !before.existing(complete.id()).wasCompleted(),
+        "invariant 1: checkpoint %s does not show when it has completed",
+        complete.id());
+    for (CheckpointState other : before.unfinished()) {
+      unless(
+          other.id().compareTo(complete.id()) <= 0 || other.equals(after.get(other.id())),
+          "invariant 2: an older completion has changed checkpoint %s",
+          other.id());
+    }
     if (completed.kind().isProgress()) {
-      List<CheckpointState> all = new ArrayList<>(before.retained());
+      List<CheckpointState> all = retained(before);
       if (!completed.kind().isSavepoint()) {
         all.add(completed);
       }

@@ -42,7 +42,7 @@ public record Scope(
   /** The scopes that judge each mutant. All of them together take a few seconds. */
   public static final List<Scope> TINY =
       List.of(
-          ofOneTask("core", 1, 3, 2),
+          of("core", 1, 3, 2),
           of("batches", 2, 2, 1, Feature.BATCHES),
           ofOneTask("savepoints", 2, 2, 2, Feature.SAVEPOINTS, Feature.FORGETTING),
           ofOneTask("cuts", 2, 2, 2, Feature.CUTS),
