@@ -47,6 +47,8 @@ class GoldenWalkTest {
     assertEquals(EVENTS, log.accepted().size(), "accepted events: " + log.accepted());
     Set<String> ofCheckpoints = new TreeSet<>(EnteredTransitions.ALL);
     ofCheckpoints.removeIf(transition -> !transition.startsWith("checkpoint "));
+    // Only format level 16 aborts a savepoint that has all its acks when a task is lost.
+    ofCheckpoints.remove("checkpoint COMMITTING->ABORTED TASK_LOST");
     assertNone(ofCheckpoints, log.counts().keySet(), "transitions that no log reaches");
   }
 
