@@ -1,8 +1,10 @@
 package io.cairn.kafka;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
@@ -23,15 +25,26 @@ final class GroupOffsets {
   /** How long a closing task waits for its last commit. */
   static final Duration LAST_COMMIT = Duration.ofSeconds(5);
 
+  /** How often unchanged offsets are committed again, so that the group does not expire. */
+  static final Duration REFRESH = Duration.ofMinutes(1);
+
   private final String group;
   private final Consumer<?, ?> consumer;
   private final AtomicReference<@Nullable Map<TopicPartition, OffsetAndMetadata>> uncommitted =
       new AtomicReference<>();
+  private final LongSupplier nanoTime;
+
+  /** The offsets that the group has been given since {@link #refreshedNanos}. */
+  private final Map<TopicPartition, OffsetAndMetadata> committed = new HashMap<>();
+
+  private long refreshedNanos;
   private @Nullable Object sent;
   private boolean inFlight;
   private boolean warned;
 
-  GroupOffsets(String group, Consumer<?, ?> consumer) {
+  GroupOffsets(String group, Consumer<?, ?> consumer, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+    this.refreshedNanos = nanoTime.getAsLong();
     this.group = group;
     this.consumer = consumer;
   }
@@ -47,8 +60,7 @@ final class GroupOffsets {
    * Sends the newest offsets once, without waiting. If that fails, the next checkpoint's offsets
    * make up for it.
    */
-  // The maps are compared by identity, so that each checkpoint causes a commit even if its offsets
-  // are unchanged. This keeps the group from expiring.
+  // The maps are compared by identity, so that each checkpoint causes one try.
   @SuppressWarnings("ReferenceEquality")
   void commit() {
     Map<TopicPartition, OffsetAndMetadata> offsets = uncommitted.get();
@@ -56,12 +68,18 @@ final class GroupOffsets {
       return;
     }
     sent = offsets;
+    Map<TopicPartition, OffsetAndMetadata> due = due(offsets);
+    if (due.isEmpty()) {
+      uncommitted.compareAndSet(offsets, null);
+      return;
+    }
     inFlight = true;
     consumer.commitAsync(
-        offsets,
+        due,
         (done, failure) -> {
           inFlight = false;
           if (failure == null) {
+            committed.putAll(due);
             uncommitted.compareAndSet(offsets, null);
             warned = false;
           } else {
@@ -81,7 +99,11 @@ final class GroupOffsets {
       return;
     }
     try {
-      consumer.commitSync(offsets, LAST_COMMIT);
+      Map<TopicPartition, OffsetAndMetadata> due = due(offsets);
+      if (!due.isEmpty()) {
+        consumer.commitSync(due, LAST_COMMIT);
+        committed.putAll(due);
+      }
     } catch (RetriableException | WakeupException e) {
       return;
     } catch (KafkaException e) {
@@ -104,6 +126,19 @@ final class GroupOffsets {
     if (uncommitted.get() != null) {
       log.warn("the last offsets are not committed to group {}: Kafka does not answer", group);
     }
+  }
+
+  /** Returns the offsets that have changed, or all of them if it is time to refresh the group. */
+  private Map<TopicPartition, OffsetAndMetadata> due(Map<TopicPartition, OffsetAndMetadata> all) {
+    long now = nanoTime.getAsLong();
+    if (now - refreshedNanos >= REFRESH.toNanos()) {
+      refreshedNanos = now;
+      committed.clear();
+    }
+    Map<TopicPartition, OffsetAndMetadata> due = new HashMap<>(all);
+    due.entrySet().removeAll(committed.entrySet());
+    committed.keySet().removeAll(due.keySet()); // A commit without an answer may have arrived.
+    return due;
   }
 
   private void failed(Exception failure) {

@@ -92,7 +92,7 @@ final class TopicFetcher {
     discovery = new Discovery(input, context, restored, consumer);
     DataLosses losses = new DataLosses(input.failsOnDataLoss(), clients, failures, handover);
     assignment = new Assignment(!input.named().isEmpty(), failures, losses, ends, handover);
-    group = new GroupOffsets(input.group(), consumer);
+    group = new GroupOffsets(input.group(), consumer, System::nanoTime);
     health = new FetchHealth(failures, watch, ends);
     thread = new Thread(this::run, "kafka-" + context.operatorId() + "/" + context.instance());
     thread.setDaemon(true);
