@@ -256,6 +256,7 @@ public final class FlinkSettings {
       }
     } else if (!enablesCheckpoints) {
       seen.set(CheckpointingOptions.CHECKPOINTING_INTERVAL, DEFAULT_INTERVAL);
+      seen.set(KeyedBackends.ADDED_CHECKPOINTS, true);
       if (defaults.kind() == Kind.LAST) {
         seen.setString(Plan.ONLY_LAST_CHECKPOINT, "true");
       }

@@ -57,6 +57,9 @@ final class CachedListState<K, N, E>
 
     @Override
     void writeBack() throws IOException {
+      if (isPinned() && !isWhole) {
+        load();
+      }
       out.clear();
       serialize();
       if (isWhole) {
@@ -114,7 +117,11 @@ final class CachedListState<K, N, E>
       stored = bytes;
       if (bytes.length > 0) {
         List<E> added = list;
-        list = RowListState.read(input(bytes, 0, bytes.length), elements);
+        try {
+          list = RowListState.read(input(bytes, 0, bytes.length), elements);
+        } catch (IOException | RuntimeException e) {
+          throw unreadable(e);
+        }
         list.addAll(added);
       }
       isWhole = true;
@@ -185,7 +192,7 @@ final class CachedListState<K, N, E>
     entry.list.add(element);
     entry.setPending();
     ofElements.used(new Added(entry, element));
-    if (entry.list.size() > MAX_ADDED && !entry.isRead) {
+    if (entry.list.size() > MAX_ADDED && !entry.isRead && !isPinned()) {
       cache.afterCall(entry, entry::unload);
     }
   }

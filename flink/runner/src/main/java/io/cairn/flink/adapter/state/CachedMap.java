@@ -168,7 +168,8 @@ final class CachedMap<U, V> extends ObjectCache.Entry {
 
   /** Drops the older half of the entries from memory if there are too many. */
   private void makeRoom() {
-    if (slots.size() < MAX_SLOTS && (size < 2 * MAX_WHOLE_BYTES || slots.size() < 2)) {
+    boolean isSmall = slots.size() < MAX_SLOTS && (size < 2 * MAX_WHOLE_BYTES || slots.size() < 2);
+    if (isSmall || state.isPinned()) {
       return;
     }
     deleteCleared(true);
@@ -375,8 +376,8 @@ final class CachedMap<U, V> extends ObjectCache.Entry {
       if (!hasValue && stored != null) {
         try {
           value = state.ofRows.deserialize(state.input(stored, 0, stored.length));
-        } catch (IOException e) {
-          throw CachedMapState.failed(e);
+        } catch (IOException | RuntimeException e) {
+          throw state.unreadable(e);
         }
         hasValue = true;
         stored = state.mayChangeUnseen ? stored : null;

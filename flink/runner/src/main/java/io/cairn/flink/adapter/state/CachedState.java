@@ -3,6 +3,7 @@ package io.cairn.flink.adapter.state;
 import io.cairn.api.bare.RowKey;
 import java.io.IOException;
 import java.util.Objects;
+import org.apache.flink.util.FlinkRuntimeException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ abstract class CachedState<K, N, V, E extends ObjectCache.Entry> extends RowStat
   final ObjectCache cache;
   final RowKey view = new RowKey();
 
+  private final String name;
   private final int salt = System.identityHashCode(this);
   private final boolean hasImmutableNamespaces;
   private @Nullable E last;
@@ -25,11 +27,40 @@ abstract class CachedState<K, N, V, E extends ObjectCache.Entry> extends RowStat
   private @Nullable N lastNamespace;
   private RowKey searched = view;
   private int searchedHash;
+  private boolean isPinned;
 
   CachedState(Parts<K, N, V> parts, ObjectCache cache) {
     super(parts);
     this.cache = cache;
+    this.name = parts.name();
     this.hasImmutableNamespaces = parts.namespaces().isImmutableType();
+  }
+
+  /** Returns whether all objects must stay in memory, because they cannot be read from rows. */
+  final boolean isPinned() {
+    return isPinned;
+  }
+
+  /**
+   * Notes that the serializer cannot read an object that it has written. The state is then pinned,
+   * as on Flink's heap backend. If a restore or the search for expired rows would have to read the
+   * object, the task fails now instead.
+   */
+  final void cannotReadBack(Exception cause) {
+    if (cache.isCheckpointed || hasTtl()) {
+      throw unreadable(cause);
+    }
+    isPinned = true;
+  }
+
+  final FlinkRuntimeException unreadable(Exception cause) {
+    return new FlinkRuntimeException(
+        "the serializer of state '"
+            + name
+            + "' cannot read what it has written ("
+            + cause
+            + "); use a POJO, or register a serializer that can",
+        cause);
   }
 
   /** Returns an entry that knows nothing about its rows yet. */

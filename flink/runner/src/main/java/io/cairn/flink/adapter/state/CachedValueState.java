@@ -86,7 +86,11 @@ final class CachedValueState<K, N, V> extends CachedState<K, N, V, CachedValueSt
       ByteRange stored = rows.get(entry.row(view));
       entry.mayBeStored = stored != null;
       if (stored != null) {
-        entry.object = serializer.deserialize(input(stored));
+        try {
+          entry.object = serializer.deserialize(input(stored));
+        } catch (IOException | RuntimeException e) {
+          throw unreadable(e);
+        }
         entry.stored = mayChangeUnseen ? stored.toByteArray() : null;
         sizes.known(entry, stored.length());
       }

@@ -30,6 +30,10 @@ public final class KeyedBackends {
   public static final ConfigOption<Boolean> OBJECTS =
       ConfigOptions.key("cairn.state.objects").booleanType().noDefaultValue();
 
+  /** Says that Cairn has added the job's checkpoints, so its objects need not be readable. */
+  public static final ConfigOption<Boolean> ADDED_CHECKPOINTS =
+      ConfigOptions.key("cairn-runner.added-checkpoints").booleanType().defaultValue(false);
+
   private final Set<OperatorID> ofSql = new HashSet<>();
   private final RowStore store;
   private final PendingLimit pendingLimit;
@@ -84,9 +88,12 @@ public final class KeyedBackends {
           "operator %s expects %s, but its task has %s"
               .formatted(operator, parameters.getKeyGroupRange(), catalog.range()));
     }
+    boolean wantsCheckpoints =
+        settings.getOptional(CheckpointingOptions.CHECKPOINTING_INTERVAL).isPresent()
+            && !settings.get(ADDED_CHECKPOINTS);
     ObjectCache cache =
         settings.getOptional(OBJECTS).orElse(!catalog.expectsCopies())
-            ? new ObjectCache(store.newHeapShare())
+            ? new ObjectCache(store.newHeapShare(), wantsCheckpoints)
             : null;
     SerializerUpgrade upgrade =
         new SerializerUpgrade(

@@ -42,6 +42,9 @@ final class ObjectCache {
 
   private static final int MAX_ENTRY_ROWS = PendingLimit.USUAL_ROWS / FEW_ENTRIES;
 
+  /** Whether the job enables checkpoints, from which it must be able to read all objects. */
+  final boolean isCheckpointed;
+
   private final HeapShare share;
   private final EntryIndex index = new EntryIndex();
   private final Map<Object, ThrowingRunnable<IOException>> afterCall = new LinkedHashMap<>();
@@ -97,8 +100,9 @@ final class ObjectCache {
     }
   }
 
-  ObjectCache(HeapShare share) {
+  ObjectCache(HeapShare share, boolean isCheckpointed) {
     this.share = share;
+    this.isCheckpointed = isCheckpointed;
   }
 
   /** Returns a state's entry for a prefix, or null. */
@@ -233,8 +237,16 @@ final class ObjectCache {
     return allowedBytes;
   }
 
-  /** Writes an entry back, and forgets it. The operator must not be using its objects. */
+  /**
+   * Writes an entry back, and forgets it. The operator must not be using its objects. The entry of
+   * a pinned state stays, and only ceases to count.
+   */
   void evict(Entry entry) throws IOException {
+    if (Objects.requireNonNull(entry.owner).isPinned()) {
+      bytes -= entry.bytes;
+      entry.bytes = 0;
+      return;
+    }
     settle(entry);
     remove(entry);
   }

@@ -143,7 +143,7 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
       long ttlMillis = ttl.getTimeToLive().toMillis();
       sweep = new TtlSweep(catalog, name, format.layout(), values, ttlMillis, ttlTimeProvider);
     }
-    var parts = new RowState.Parts<>(catalog.rows(name), keys, namespaces, values, sweep);
+    var parts = new RowState.Parts<>(name, catalog.rows(name), keys, namespaces, values, sweep);
     boolean hasCopies = isSql && !SqlStates.needsObjects(name, format);
     RowState<K, N, V> state = States.of(descriptor, parts, hasCopies ? null : cache);
     if (sweep != null) {

@@ -46,6 +46,7 @@ abstract class RowState<K, N, V> implements InternalKvState<K, N, V> {
    * not be deleted.
    */
   record Parts<K, N, V>(
+      String name,
       Rows rows,
       KeyBuilder<K> keys,
       TypeSerializer<N> namespaces,

@@ -114,9 +114,9 @@ final class Sizes {
     if ((--trend.untilSample < 0 || 4 * unseenHeap > heapBytes(4, object.size)) && !object.isDue) {
       trend.untilSample = random.nextInt(1 + gapAfter(object));
       if (due.isEmpty()) {
-        state.cache.afterCall(this, this::measureDue);
+        state.cache.afterCall(this, () -> measureDue(true));
       } else if (due.size() == MAX_DUE) {
-        measureDue();
+        measureDue(false);
       }
       object.isDue = true;
       due.add(object);
@@ -148,20 +148,29 @@ final class Sizes {
     object.setSize(size);
   }
 
-  private void measureDue() {
+  private void measureDue(boolean isAfterCall) {
     for (Sized object : due) {
       object.isDue = false;
       try {
         state.out.clear();
         object.serialize();
-        if (measurements++ % MEMORY == 0) {
-          learnInflation();
-        }
-        known(object, state.out.length());
       } catch (IOException | RuntimeException unfinished) {
         object.uses = 0; // The operator may yet finish the object. If not, writing it will fail.
         state.out = new DataOutputSerializer(1); // Kryo keeps half an object for the old buffer.
+        continue;
       }
+      try {
+        if (measurements % MEMORY == 0 && !state.isPinned()) {
+          learnInflation();
+        }
+        measurements++;
+      } catch (IOException | RuntimeException unreadable) {
+        // Within a call, the object may be unfinished, and the next one is read instead.
+        if (isAfterCall) {
+          state.cannotReadBack(unreadable);
+        }
+      }
+      known(object, state.out.length());
     }
     due.clear();
   }

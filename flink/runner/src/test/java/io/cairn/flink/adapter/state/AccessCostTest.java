@@ -93,12 +93,12 @@ final class AccessCostTest {
 
   private <V> RowState.Parts<Integer, Integer, V> parts(TypeSerializer<V> values) {
     Rows rows = counting(Rows.class, catalog.rows("state"));
-    return new RowState.Parts<>(rows, keys, IntSerializer.INSTANCE, values, null);
+    return new RowState.Parts<>("state", rows, keys, IntSerializer.INSTANCE, values, null);
   }
 
   /** Begins with an empty cache that has room for everything, and counts from 0. */
   private ObjectCache newCache() {
-    cache = new ObjectCache(bytes -> 1 << 30);
+    cache = new ObjectCache(bytes -> 1 << 30, true);
     keys.setKey(0, 0);
     rowsRead = 0;
     SERIALIZED.set(0);

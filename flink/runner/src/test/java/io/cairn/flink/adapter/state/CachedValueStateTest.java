@@ -27,11 +27,13 @@ final class CachedValueStateTest {
                 });
     var keys = new KeyBuilder<>(IntSerializer.INSTANCE, catalog);
     keys.setKey(7, 0);
-    cache = new ObjectCache(bytes -> 1 << 20);
+    cache = new ObjectCache(bytes -> 1 << 20, true);
     var values = IntPrimitiveArraySerializer.INSTANCE;
     CachedValueState<Integer, Integer, int[]> state =
         new CachedValueState<>(
-            new RowState.Parts<>(counted, keys, IntSerializer.INSTANCE, values, null), cache, null);
+            new RowState.Parts<>("state", counted, keys, IntSerializer.INSTANCE, values, null),
+            cache,
+            null);
     state.setCurrentNamespace(0);
     return state;
   }
