@@ -83,7 +83,7 @@ public final class OutageWalk {
     }
   }
 
-  /** For a bug to plant: every proof is fresh. */
+  /** A planted bug calls this instead of {@code WatermarkCombiner.isProven}. */
   public static boolean always(Object combiner, long atMillis) {
     return true;
   }

@@ -87,7 +87,10 @@ final class Script {
     }
   }
 
-  /** As the leader does when all know it: replicas that lag apply the older rules up to there. */
+  /**
+   * Raises the format level, as the leader does once every member supports the new one. A replica
+   * that lags behind must still apply the earlier entries by the rules of the old level.
+   */
   private void raiseFormat() {
     if (cluster.ledger().state().members().format() == FormatLevel.NEWEST) {
       world.count("format level raised");

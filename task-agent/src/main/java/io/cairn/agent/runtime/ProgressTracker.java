@@ -11,10 +11,10 @@ import java.util.List;
 final class ProgressTracker {
   private long records = -1;
   private long sinceNanos;
-  private long busyThen;
-  private long callsThen;
-  private long blockedThen;
-  private long idleThen;
+  private long busyAtLastRecord;
+  private long callsAtLastRecord;
+  private long blockedAtLastRecord;
+  private long idleAtLastRecord;
   private long longest;
 
   /**
@@ -37,29 +37,36 @@ final class ProgressTracker {
     long idle = loads.get(0).busyNanos() + loads.get(0).idleNanos() - busy;
     // Only the first task can make asynchronous calls.
     long calls = loads.get(0).callNanos();
-    Doing did = did(busy - busyThen, calls - callsThen, blocked - blockedThen, idle - idleThen);
+    Doing activity =
+        dominant(
+            busy - busyAtLastRecord,
+            calls - callsAtLastRecord,
+            blocked - blockedAtLastRecord,
+            idle - idleAtLastRecord);
     if (moved != records) {
-      if (records >= 0 && did == Doing.WORKING) {
+      if (records >= 0 && activity == Doing.WORKING) {
         longest = Math.max(longest, nowNanos - sinceNanos);
       }
       records = moved;
       sinceNanos = nowNanos;
-      busyThen = busy;
-      callsThen = calls;
-      blockedThen = blocked;
-      idleThen = idle;
+      busyAtLastRecord = busy;
+      callsAtLastRecord = calls;
+      blockedAtLastRecord = blocked;
+      idleAtLastRecord = idle;
     }
     List<TaskActivity> seen = new ArrayList<>();
     for (int i = 0; i < loads.size(); i++) {
-      boolean other = (did == Doing.WORKING && i != inside) || (did == Doing.CALLING && i != 0);
-      Doing own = other ? Doing.IDLE : did;
+      boolean other =
+          (activity == Doing.WORKING && i != inside) || (activity == Doing.CALLING && i != 0);
+      Doing own = other ? Doing.IDLE : activity;
       seen.add(
           new TaskActivity(loads.get(i), nowNanos - sinceNanos, own, longest, TaskHealth.NONE));
     }
     return seen;
   }
 
-  private static Doing did(long busy, long calls, long blocked, long idle) {
+  /** Returns what has taken the most time. */
+  private static Doing dominant(long busy, long calls, long blocked, long idle) {
     if (busy > blocked && busy > idle) {
       return calls > busy - calls ? Doing.CALLING : Doing.WORKING;
     }

@@ -21,10 +21,10 @@ import java.util.function.ToLongFunction;
  * touches few jobs, and prefers those that have been restarted least often.
  */
 final class PoolPlan {
-  /** A rolling restart moves a job more often only if the pool would otherwise stay uneven. */
-  private static final int WANTED_RESTARTS = 2;
+  /** A rolling restart restarts a job at most this often, unless the pool would stay uneven. */
+  private static final int RESTART_LIMIT = 2;
 
-  /** So great a difference in used slots is not worth a restart beyond the wanted ones. */
+  /** Agents may differ by this many used slots before a job is restarted more often than that. */
   private static final int TOLERATED_SLOTS = 2;
 
   /** One job's move, with the slots that it has on each agent afterwards. */
@@ -82,13 +82,14 @@ final class PoolPlan {
   private boolean shiftOneSlot(Set<String> givers, Set<String> receivers) {
     List<String> byLoad =
         used.keySet().stream().sorted(Comparator.comparingInt(this::load)).toList();
-    for (boolean reluctant : List.of(true, false)) {
-      int least = reluctant ? 2 : TOLERATED_SLOTS + 1;
+    // The first pass uses only jobs that have restarts left. The second one uses any job.
+    for (boolean withinLimit : List.of(true, false)) {
+      int least = withinLimit ? 2 : TOLERATED_SLOTS + 1;
       for (String to : byLoad.stream().filter(id -> hasRoom(id) && !givers.contains(id)).toList()) {
         for (int i = byLoad.size() - 1; i >= 0 && load(byLoad.get(i)) - load(to) >= least; i--) {
           String from = byLoad.get(i);
           Optional<PoolInfo.Job> job =
-              receivers.contains(from) ? Optional.empty() : cheapest(from, to, reluctant);
+              receivers.contains(from) ? Optional.empty() : cheapest(from, to, withinLimit);
           if (job.isPresent()) {
             change(job.get(), from, -1);
             change(job.get(), to, 1);
@@ -103,10 +104,10 @@ final class PoolPlan {
   }
 
   /** Prefers a job that moves anyway, unless too much of it would gather on one agent. */
-  private Optional<PoolInfo.Job> cheapest(String from, String to, boolean reluctant) {
+  private Optional<PoolInfo.Job> cheapest(String from, String to, boolean withinLimit) {
     return movable.stream()
         .filter(job -> slotsOn(job, from) > 0 && !job.avoids().contains(to))
-        .filter(job -> !reluctant || restarts.applyAsLong(job) < WANTED_RESTARTS)
+        .filter(job -> !withinLimit || restarts.applyAsLong(job) < RESTART_LIMIT)
         .min(
             Comparator.comparing(
                     (PoolInfo.Job job) ->
@@ -165,8 +166,8 @@ final class PoolPlan {
    */
   private Comparator<String> preference(PoolInfo.Job job, List<String> later, int fair) {
     Map<String, Integer> moved = slotsOfJobsRestarted(1);
-    Map<String, Integer> settled = slotsOfJobsRestarted(WANTED_RESTARTS);
-    boolean last = restarts.applyAsLong(job) + 1 >= WANTED_RESTARTS;
+    Map<String, Integer> settled = slotsOfJobsRestarted(RESTART_LIMIT);
+    boolean last = restarts.applyAsLong(job) + 1 >= RESTART_LIMIT;
     return Comparator.<String, Boolean>comparing(later::contains)
         .thenComparing(id -> later.contains(id) && moved.getOrDefault(id, 0) >= fair)
         .thenComparingInt(id -> -later.indexOf(id))
