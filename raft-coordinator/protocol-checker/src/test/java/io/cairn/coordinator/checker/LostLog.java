@@ -7,10 +7,13 @@ import io.cairn.coordinator.checker.Scope.Feature;
 import io.cairn.coordinator.invariants.Violation;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.GivenUp;
 import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.store.FoundCheckpoint;
+import io.cairn.coordinator.store.StorePaths;
 import io.cairn.coordinator.store.StoreReader;
+import io.cairn.storage.blob.BlobInfo;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,8 +35,13 @@ final class LostLog {
 
   private record Key(List<Fact.OfStore> facts, ByteString ended) {}
 
-  /** What the reader has chosen. Without a checkpoint, the id is NONE and there are no handles. */
-  private record Choice(CheckpointId id, List<SnapshotHandle> handles, boolean completed) {}
+  /**
+   * What the reader has chosen. Without a checkpoint, the id is NONE and there are no handles.
+   *
+   * @param shownAsOpen whether a journal that is up to date shows the checkpoint as undecided
+   */
+  private record Choice(
+      CheckpointId id, List<SnapshotHandle> handles, boolean completed, boolean shownAsOpen) {}
 
   long storesRead() {
     return read.size();
@@ -52,6 +60,10 @@ final class LostLog {
       unless(
           !choice.completed() || world.has(new Fact.Completed(choice.id())),
           "lost log: the store shows checkpoint %s as completed, and the log does not",
+          choice.id());
+      unless(
+          !choice.shownAsOpen() || (chosen != null && chosen.status().isUnfinished()),
+          "lost log: the journals show checkpoint %s as undecided, and know better",
           choice.id());
       try {
         var unused = Output.restore(world.scope(), world, choice.handles());
@@ -88,21 +100,53 @@ final class LostLog {
   private static Choice read(List<StoreContents.File> files) {
     try {
       StoreReader reader = StoreContents.reader(files);
+      checkMarks(reader);
       FoundCheckpoint point = reader.restorePoint(StoreContents.DIRECTORY);
       if (point == null) {
-        return new Choice(CheckpointId.NONE, List.of(), false);
+        return new Choice(CheckpointId.NONE, List.of(), false, false);
       }
       StoreReader.Status status = reader.status(point.directory());
       unless(
-          status != StoreReader.Status.ABSENT
+          !StoreReader.isGone(reader.store(), point.directory())
+              && reader.bytes(point.directory()) != null
               && (status == StoreReader.Status.COMPLETED) == point.completed(),
           "lost log: %s is read, and is %s",
           point.directory(),
           status);
+      boolean shownAsOpen =
+          status == StoreReader.Status.PENDING_IN_JOURNAL
+              && reader.store().exists(StoreContents.ENDED);
       return new Choice(
-          point.metadata().checkpoint(), point.metadata().handles(), point.completed());
+          point.metadata().checkpoint(),
+          point.metadata().handles(),
+          point.completed(),
+          shownAsOpen);
     } catch (IOException e) {
       throw new Violation("lost log: the store cannot be read: " + e.getMessage());
+    }
+  }
+
+  /** Of all that is given up, a user can still name only the published savepoints. */
+  private static void checkMarks(StoreReader reader) throws IOException {
+    for (GivenUp ids : reader.givenUp(StoreContents.DIRECTORY)) {
+      unless(
+          reader.lastKnownId(StoreContents.DIRECTORY) >= ids.last().value(),
+          "lost log: a later job may use the ids %s again",
+          ids);
+      for (String kind : List.of("checkpoints", "savepoints")) {
+        for (BlobInfo each : reader.store().list(StoreContents.DIRECTORY + "/" + kind)) {
+          if (each.name().matches("(.*-)?" + ids.last().value())) {
+            boolean published = reader.store().exists(StorePaths.metadata(each.path()));
+            boolean exists = published && kind.equals("savepoints");
+            unless(
+                (reader.read(each.path()) != null) == exists
+                    && StoreReader.isGone(reader.store(), each.path()) != exists,
+                "lost log: %s is given up, and should %sexist",
+                each.path(),
+                exists ? "" : "not ");
+          }
+        }
+      }
     }
   }
 }

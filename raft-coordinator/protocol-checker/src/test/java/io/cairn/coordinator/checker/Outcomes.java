@@ -3,12 +3,14 @@ package io.cairn.coordinator.checker;
 import static io.cairn.coordinator.invariants.Violation.unless;
 
 import io.cairn.coordinator.protocol.Acknowledge;
+import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.CheckpointStatus;
 import io.cairn.coordinator.protocol.Cleanup;
 import io.cairn.coordinator.protocol.Command;
 import io.cairn.coordinator.protocol.Decision;
 import io.cairn.coordinator.protocol.JobCheckpoints;
+import io.cairn.coordinator.protocol.Recovery;
 import io.cairn.coordinator.protocol.Retention;
 import io.cairn.coordinator.protocol.StepResult;
 import io.cairn.coordinator.protocol.Taking;
@@ -35,6 +37,27 @@ final class Outcomes {
       checkCompletion(before, complete, after);
     } else if (command instanceof Cleanup.FilesDeleted deleted) {
       checkDeletion(before, deleted, after);
+      unless(
+          (step.refusal() != null) == after.equals(before),
+          "cleanup: a deletion that changes nothing is accepted");
+    } else if (command instanceof Cleanup.Delete delete) {
+      boolean stays =
+          before.isCompleted(delete.id()) && delete.id().equals(before.newestCompleted());
+      unless(
+          after.isCompleted(delete.id()) == stays,
+          "cleanup: checkpoint %s should %s at a user's request",
+          delete.id(),
+          stays ? "stay" : "go");
+    } else if (command instanceof Cleanup.DropRows drop) {
+      checkRows(after.get(drop.id()));
+    } else if (command instanceof Recovery.GoBack back && before.isCompleted(back.to())) {
+      unless(
+          after.newestCompleted().equals(back.to()),
+          "invariant 1: the job cannot go back to checkpoint %s",
+          back.to());
+    } else if (command instanceof Decision.AbortAll abort
+        && abort.which() == Decision.Which.FINAL_SAVEPOINTS) {
+      checkStopTakenBack(before, after);
     } else if (command instanceof Cleanup.FilesMissing lost) {
       unless(
           after.files().missing().all().containsAll(lost.segments()),
@@ -44,6 +67,7 @@ final class Outcomes {
       checkForgetting(before.get(forget.id()), after);
     } else if (command instanceof Taking.Report report) {
       checkReport(report, after.get(report.id()));
+      checkStart(before, report);
     } else if (command instanceof Taking.Salvage salvage) {
       checkSalvage(before.existing(salvage.id()), step.refusal() == null);
     }
@@ -83,6 +107,36 @@ final class Outcomes {
           "invariant 2: checkpoint %s has lost the report of task %d",
           open.id(),
           report.task());
+    }
+  }
+
+  /** The model reports no starts. That leaves nothing out if no snapshot depends on them. */
+  private static void checkStart(JobCheckpoints before, Taking.Report report) {
+    Command start =
+        new Taking.Report(report.id(), report.sender(), report.task(), false, 0, report.runs());
+    checkReport(report, report.step(start.step(before, 0).next(), 0).next().get(report.id()));
+    checkReport(report, start.step(report.step(before, 0).next(), 0).next().get(report.id()));
+  }
+
+  private static void checkRows(@Nullable CheckpointState one) {
+    if (one != null) {
+      int rows = (int) IntStream.range(0, one.taskCount()).filter(one::isAcked).count();
+      unless(
+          rows == (one.status().hasEnded() ? 0 : one.acks()),
+          "cleanup: checkpoint %s is %s, and has %d acks",
+          one.id(),
+          one.status(),
+          rows);
+    }
+  }
+
+  private static void checkStopTakenBack(JobCheckpoints before, JobCheckpoints after) {
+    for (CheckpointState open : before.unfinished()) {
+      unless(
+          after.existing(open.id()).status().isUnfinished()
+              == (open.kind() != CheckpointKind.FINAL_SAVEPOINT),
+          "invariant 2: a stop that is taken back has the wrong effect on checkpoint %s",
+          open.id());
     }
   }
 

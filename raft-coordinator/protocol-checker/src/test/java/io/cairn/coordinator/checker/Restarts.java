@@ -28,6 +28,11 @@ final class Restarts {
     if (scope.has(Feature.CUTS)) {
       moves.add(
           Move.of(FAULT, () -> abortAll(world, Decision.Which.PROGRESS), "a change is taken back"));
+      moves.add(
+          Move.of(
+              FAULT,
+              () -> abortAll(world, Decision.Which.FINAL_SAVEPOINTS),
+              "a stop is taken back"));
     }
     if (world.attempt() == scope.attempts()) {
       return;
@@ -137,7 +142,8 @@ final class Restarts {
 
   private static World goBack(Scope scope, World world, CheckpointId to) {
     World agreed = world.plus(new Fact.Consent(Output.position(world.state(), 0)));
-    World back = abortAll(agreed, Decision.Which.PROGRESS).apply(new Recovery.GoBack(to));
+    // The end of the attempt has aborted a COMMITTING savepoint too, which is the caller's duty.
+    World back = abortAll(agreed, Decision.Which.ALL).apply(new Recovery.GoBack(to));
     return begin(scope, back, back.state().newestCompleted());
   }
 

@@ -48,6 +48,7 @@ public record Scope(
           ofOneTask("cuts", 2, 2, 2, Feature.CUTS),
           of("salvage", 2, 1, 1, Feature.SALVAGE),
           ofOneTask("going back", 2, 3, 1, Feature.GOING_BACK),
+          ofOneTask("going back past savepoints", 2, 3, 1, Feature.GOING_BACK, Feature.SAVEPOINTS),
           ofOneTask("adoption", 2, 2, 1, Feature.ADOPTION, Feature.SAVEPOINTS),
           ofOneTask("files", 1, 3, 1, Feature.MISSING_FILES, Feature.CARELESS_TASKS),
           ofOneTask("files of savepoints", 1, 2, 2, Feature.CARELESS_TASKS, Feature.SAVEPOINTS),

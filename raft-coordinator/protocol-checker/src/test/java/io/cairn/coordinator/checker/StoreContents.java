@@ -29,6 +29,9 @@ final class StoreContents {
   static final JobId JOB = new JobId(1);
   static final String DIRECTORY = StorePaths.job(JOB);
 
+  /** The journal that says what has ended by now. */
+  static final String ENDED = StorePaths.journals(DIRECTORY) + "/ended";
+
   /** A file. If its path is empty, it stands for a write that has not reached the store. */
   record File(String path, ByteString content) {
     static final File NONE = new File("", ByteString.EMPTY);
@@ -78,7 +81,7 @@ final class StoreContents {
       }
     }
     if (!ended.isEmpty()) {
-      all.add(List.of(new File(StorePaths.journals(DIRECTORY) + "/ended", ended), File.NONE));
+      all.add(List.of(new File(ENDED, ended), File.NONE));
     }
     return all;
   }
