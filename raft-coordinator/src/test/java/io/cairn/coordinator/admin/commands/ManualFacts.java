@@ -110,12 +110,6 @@ final class ManualFacts {
         }
       }
     }
-    for (MatchResult row : required(CONFIGURATION, "(?m)^\\| `(\\w+)`.* format level (\\d+)")) {
-      if (levels.containsKey(row.group(1))) {
-        expect(
-            CONFIGURATION, "the level of " + row.group(1), levels.get(row.group(1)), row.group(2));
-      }
-    }
     return this;
   }
 

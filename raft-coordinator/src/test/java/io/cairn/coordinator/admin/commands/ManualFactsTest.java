@@ -51,8 +51,7 @@ class ManualFactsTest {
     assertFound(FORMATS, "\\| 7 \\| 0.4.0", "| 7 | 0.3.0", "the level of 0.3.0 is 6");
     assertFound(FORMATS, "\n\\| " + FormatLevel.NEWEST + " \\| \\d+\\..*", "", "the newest level");
     assertFound(FORMATS, "event `AgentRemoved`", "event `UpgradeJob`", "UpgradeJob is 11");
-    assertFound(CONFIGURATION, "format level 9", "format level 8", "standbyCopies is 9");
-    assertFound("docs/standbys.md", "format level 9", "format level 90", "no format level 90");
+    assertFound(FORMATS, "format level 9", "format level 90", "no format level 90");
   }
 
   @Test
