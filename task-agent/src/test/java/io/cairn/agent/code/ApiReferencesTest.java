@@ -80,7 +80,8 @@ class ApiReferencesTest {
           refusal
               .getMessage()
               .startsWith(
-                  "the jar must be rebuilt for this release of Cairn, because Helper uses io.cairn.api.Windows.every"),
+                  "the jar must be rebuilt for this release of Cairn, because Helper uses"
+                      + " io.cairn.api.Windows.every"),
           refusal.getMessage());
     }
   }

@@ -22,6 +22,7 @@ import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.OldLog;
+import io.cairn.coordinator.state.model.UnfencedJobs;
 import io.cairn.coordinator.state.setting.SalvageWait;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Incarnation;
@@ -49,6 +50,7 @@ final class RandomEvents {
   private final int level;
   private boolean upgrades;
   private int chosen;
+  private boolean hasReported;
 
   /** Creates the events of a cluster that has the newest format level. */
   RandomEvents(long seed) {
@@ -72,10 +74,21 @@ final class RandomEvents {
 
   /** Elapsed time before the event: mostly little, sometimes enough for a timeout. */
   long elapsed() {
+    if (hasReported) {
+      return 0;
+    }
     return chance(3) ? 4_000 : random.nextInt(40);
   }
 
   Event next(ClusterState state) {
+    hasReported =
+        !hasReported
+            && chosen % 400 == 399
+            && state.hasLevel(FormatLevel.NEWEST)
+            && state.agents().size() > 0;
+    if (hasReported) {
+      return unfencedSinks(state);
+    }
     Event event = choose(state);
     while (!isAllowed(state, event)) {
       event = choose(state);
@@ -87,6 +100,13 @@ final class RandomEvents {
       past.set(random.nextInt(REMEMBERED), event);
     }
     return event;
+  }
+
+  /** No other rule depends on this report, so it takes no time and draws no random number. */
+  private Event unfencedSinks(ClusterState state) {
+    AgentState agent = state.agents().values().iterator().next();
+    UnfencedJobs jobs = new UnfencedJobs(List.of("job " + chosen), 30_000);
+    return new AgentEvent.UnfencedSinksSeen(agent.id(), agent.incarnation(), jobs);
   }
 
   private static boolean isAllowed(ClusterState state, Event event) {

@@ -277,7 +277,7 @@ class PlantedProtocolBugsTest {
 
   @Test
   void aUserDeletesTheRestorePoint() throws Exception {
-    assertFound("batches", "invariant 4", edit("Cleanup", "!jobEnded &&", "false &&"));
+    assertFound("batches", "cleanup", edit("Cleanup", "!jobEnded &&", "false &&"));
   }
 
   @Test

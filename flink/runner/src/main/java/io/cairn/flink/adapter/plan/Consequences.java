@@ -35,7 +35,8 @@ public final class Consequences {
           new Rule(
               "env\\.java\\.(opts(?!\\.(client|historyserver|sql-gateway))|default-opts).*",
               Consequences::hasOwnOption,
-              "the job has the agents' system properties, time zone and JVM options (CAIRN_JAVA_OPTS)"
+              "the job has the agents' system properties, time zone and JVM options"
+                  + " (CAIRN_JAVA_OPTS)"
                   + USE_A_POOL),
           new Rule(
               "containerized\\.(master|taskmanager)\\.env\\..*"
