@@ -204,11 +204,8 @@ public final class ChangeRun {
         break;
       }
       tally.add(Tally.REFUSED);
-      tally.add(
-          Tally.REFUSED
-              + (result.text().contains("unfinished work")
-                  ? " for unfinished work"
-                  : " otherwise"));
+      boolean isBusy = result.text().contains("unfinished work");
+      tally.add(Tally.REFUSED + (isBusy ? " for unfinished work" : " otherwise"));
       ended |= trouble == Trouble.FAILING && job().hasEnded(); // It has used up its restarts.
       require(
           deployed().equals(present) && job().hasEnded() == ended,

@@ -72,20 +72,24 @@ final class Restarts {
       }
     }
     if (scope.has(Feature.ADOPTION)) {
-      List<Fact.Backup> backups = world.all(Fact.Backup.class);
-      if (backups.isEmpty()) {
+      addBackupMoves(scope, world, moves);
+    }
+  }
+
+  private static void addBackupMoves(Scope scope, World world, List<Move> moves) {
+    List<Fact.Backup> backups = world.all(Fact.Backup.class);
+    if (backups.isEmpty()) {
+      moves.add(
+          Move.of(FAULT, () -> world.plus(new Fact.Backup(world.log())), "the log is copied"));
+    }
+    for (Fact.Backup backup : backups) {
+      for (boolean written : List.of(false, true)) {
         moves.add(
-            Move.of(FAULT, () -> world.plus(new Fact.Backup(world.log())), "the log is copied"));
-      }
-      for (Fact.Backup backup : backups) {
-        for (boolean written : List.of(false, true)) {
-          moves.add(
-              Move.of(
-                  FAULT,
-                  () -> restoreLog(scope, world, backup, written),
-                  "the copy replaces the log, and pending metadata is %s",
-                  written ? "written" : "not written"));
-        }
+            Move.of(
+                FAULT,
+                () -> restoreLog(scope, world, backup, written),
+                "the copy replaces the log, and pending metadata is %s",
+                written ? "written" : "not written"));
       }
     }
   }
