@@ -113,6 +113,7 @@ final class Standbys {
     for (AgentState agent : state.agents().values()) {
       if (!agent.id().equals(owner)
           && agent.mayHostMore()
+          && !agent.bars(job.id())
           && PoolMoves.isIn(agent, job.pool())
           && surelyHasRoom(state, agent)) {
         room = true;
