@@ -206,7 +206,8 @@ class AdminServerTest {
     assertTrue(told.path("at").asLong() > 0);
     assertEquals(
         "[{\"setting\":\"intervalMillis\",\"from\":10000,\"to\":0},"
-            + "{\"setting\":\"retained\",\"from\":3,\"to\":5}]",
+            + "{\"setting\":\"retained\",\"from\":3,\"to\":5},"
+            + "{\"setting\":\"jitterMillis\",\"from\":10000,\"to\":0}]",
         told.path("differences").toString());
     String path = "jobs/flights/settings";
     assertProblem(400, "invalid", post(path, change.replace("c1", "c2").replace("5", "101")));
@@ -215,6 +216,21 @@ class AdminServerTest {
     assertProblem(400, "invalid-field", post(path, change.replaceAll("\"ret.*0}", "}")));
     assertProblem(404, "no-such-job", post("jobs/none/settings", change));
     assertProblem(405, "method-not-allowed", send("DELETE", "/api/v1/" + path, ""));
+  }
+
+  @Test
+  void theJitterFollowsTheIntervalUntilTheUserSetsIt() throws Exception {
+    submitAndRun();
+    assertEquals(50, jitterAfter("intervalMillis", 50));
+    assertEquals(700, jitterAfter("jitterMillis", 700));
+    assertEquals(700, jitterAfter("intervalMillis", 2_000));
+  }
+
+  private int jitterAfter(String setting, int value) throws Exception {
+    String change = "{\"requestId\":\"c%d\",\"who\":\"ada\",\"settings\":{\"%s\":%d}}";
+    assertEquals(
+        200, post("jobs/flights/settings", change.formatted(value, setting, value)).status());
+    return get("jobs/flights/settings").json().at("/settings/jitterMillis").asInt();
   }
 
   @Test

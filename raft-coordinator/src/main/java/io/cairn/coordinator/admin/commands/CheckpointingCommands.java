@@ -79,7 +79,18 @@ public final class CheckpointingCommands {
     if (named.isEmpty()) {
       throw Body.wrong("settings", "should name at least one setting");
     }
-    return change(command, command.body(), settings("settings", named));
+    return change(command, command.body(), withJitter(command.job(), settings("settings", named)));
+  }
+
+  /** Makes a jitter that equals the job's interval, as by default, follow a new interval. */
+  static Map<Setting, Long> withJitter(JobState job, Map<Setting, Long> wanted) {
+    Map<Setting, Long> all = new TreeMap<>(wanted);
+    Long interval = wanted.get(Setting.INTERVAL_MILLIS);
+    if (interval != null
+        && job.policy().get(Setting.JITTER_MILLIS) == job.policy().get(Setting.INTERVAL_MILLIS)) {
+      all.putIfAbsent(Setting.JITTER_MILLIS, interval);
+    }
+    return all;
   }
 
   public static CompletableFuture<Reply> pause(Command command, boolean paused) {

@@ -39,7 +39,8 @@ public final class UpgradeCommands {
       @OptionalField @Nullable Long timeoutMillis,
       @OptionalField @Nullable Long probationMillis,
       @OptionalField String pool) {
-    UpgradeRequest request(ClusterState state, JobSpec old, String who) {
+    UpgradeRequest request(ClusterState state, JobState job, String who) {
+      JobSpec old = job.spec();
       long usual =
           state.hasLevel(RuleLevel.PROBATION) ? UpgradeRequest.DEFAULT_PROBATION_MILLIS : 0;
       JobSpec spec =
@@ -54,7 +55,9 @@ public final class UpgradeCommands {
       return new UpgradeRequest(
           FormatGate.forLevelOf(state, spec),
           dropped(restore),
-          new TreeMap<>(CheckpointingCommands.settings("policy", policy)),
+          new TreeMap<>(
+              CheckpointingCommands.withJitter(
+                  job, CheckpointingCommands.settings("policy", policy))),
           timeoutMillis == null ? UpgradeRequest.DEFAULT_TIMEOUT_MILLIS : timeoutMillis,
           who,
           probationMillis == null ? usual : probationMillis,
@@ -81,7 +84,7 @@ public final class UpgradeCommands {
         JobCommands.checked(
             () ->
                 body.as(NewVersion.class)
-                    .request(command.replica().state(), job.spec(), body.whoOr("unknown")));
+                    .request(command.replica().state(), job, body.whoOr("unknown")));
     String pool = body.as(NewVersion.class).pool();
     if (!pool.isEmpty() && !pool.equals(job.pool())) {
       throw Body.wrong("pool", "should be " + job.pool() + "; move the job before you upgrade it");
