@@ -147,7 +147,7 @@ class KafkaIT {
       FlinkCluster.await(() -> "the expiry", () -> topics.openTransactions().isEmpty());
 
       try (RestartingJob job = RestartingJob.of(program.job(), Map.of()).from(saved).start()) {
-        String message = assertThrows(LocalJobException.class, job::awaitRunning).getMessage();
+        String message = assertThrows(LocalJobException.class, job::checkpoint).getMessage();
         assertTrue(message.contains("refused to commit a transaction"), message);
       }
       FlinkProgram accepting = program.with("cairn.allow-lost-transactions", "true");

@@ -33,6 +33,7 @@ public record Outcome(@Nullable SerializedValue<?> value, @Nullable SerializedTh
       Set.of(
           "ExceptionInChainedOperatorException",
           "TimerException",
+          "SuppressRestartsException",
           "AsynchronousException",
           "CheckpointException",
           "WrappingRuntimeException");
