@@ -22,6 +22,7 @@ final class JobLoggers extends TurboFilter {
       StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
   private final Level shown = shownLevel();
+  private final ConnectorLines connectors = new ConnectorLines(System::nanoTime);
 
   /**
    * For each job, the cached level of each logger, by logger name. The level OFF marks a logger
@@ -42,10 +43,14 @@ final class JobLoggers extends TurboFilter {
     }
     JobCodeLoader job = JobCodeLoader.ofThisThread();
     Level from = job == null ? Level.OFF : levelOf(logger, job);
-    if (from == Level.OFF) {
+    if (job == null || from == Level.OFF) {
       return FilterReply.NEUTRAL;
     }
-    return level.isGreaterOrEqual(from) ? FilterReply.ACCEPT : FilterReply.DENY;
+    // Who has set the level of a logger wants all its lines.
+    boolean passes =
+        level.isGreaterOrEqual(from)
+            && (isSet(logger) || connectors.passes(job.jobId(), logger.getName(), level, format));
+    return passes ? FilterReply.ACCEPT : FilterReply.DENY;
   }
 
   private Level levelOf(Logger logger, JobCodeLoader job) {
