@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,6 +59,9 @@ final class Marks {
    */
   private static final int FETCH_BYTES = 256 << 10;
 
+  /** The number of offsets that are read first. They fit into one fetch. */
+  private static final long FIRST_SPAN = 2_000;
+
   private final Kafka kafka;
   private final Duration patience;
 
@@ -86,32 +90,30 @@ final class Marks {
    * mark. A {@code read_committed} consumer stops at the first open transaction of any writer, and
    * newer marks may follow that transaction. So this method asks for the topic's high watermark,
    * and waits until it has read that far.
+   *
+   * <p>The topic also holds an hour of the commit markers of all other sinks. It is therefore read
+   * from its end, in ever longer ranges, until each outbox has been seen.
    */
   Map<String, Long> read(SinkAdmin admin, Set<String> outboxes)
       throws IOException, InterruptedException {
     Uuid id = topicId(admin);
     long end = admin.end(PLACE, IsolationLevel.READ_UNCOMMITTED);
     Map<String, Long> newest = new HashMap<>();
+    Set<String> unseen = new HashSet<>(outboxes);
     try (Consumer<byte[], byte[]> consumer = committedReader(kafka)) {
       consumer.assign(List.of(PLACE));
       consumer.seekToBeginning(List.of(PLACE));
-      long reached = consumer.position(PLACE, patience);
-      long reachedNanos = System.nanoTime();
-      long unblockedAt = -1;
-      while (reached < end) {
-        consumer.poll(Duration.ofMillis(100)).forEach(mark -> note(mark, outboxes, newest));
-        long position = consumer.position(PLACE, patience);
-        if (position != reached) {
-          reached = position;
-          reachedNanos = System.nanoTime();
-        } else if (System.nanoTime() - reachedNanos > patience.toNanos()) {
-          if (unblockedAt == reached) {
-            throw stalled(reached, end, "the broker holds messages back; check its health");
-          }
-          unblock(admin, reached, end);
-          unblockedAt = reached;
-          reachedNanos = System.nanoTime();
-        }
+      long first = consumer.position(PLACE, patience);
+      for (long span = FIRST_SPAN; end > first && !unseen.isEmpty(); span *= 2) {
+        long from = Math.max(first, end - span);
+        Set<String> wanted = Set.copyOf(unseen);
+        readRange(
+            admin,
+            consumer,
+            from,
+            end,
+            mark -> note(mark, wanted, newest).ifPresent(unseen::remove));
+        end = from;
       }
     }
     if (!topicId(admin).equals(id)) { // A mark from the old topic may not have been the newest.
@@ -119,6 +121,35 @@ final class Marks {
           "topic %s of %s was replaced while it was read".formatted(TOPIC, kafka));
     }
     return newest;
+  }
+
+  /** Reads the committed messages from one offset up to another, and perhaps some later ones. */
+  private void readRange(
+      SinkAdmin admin,
+      Consumer<byte[], byte[]> consumer,
+      long from,
+      long end,
+      java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> each)
+      throws IOException, InterruptedException {
+    consumer.seek(PLACE, from);
+    long reached = from;
+    long reachedNanos = System.nanoTime();
+    long unblockedAt = -1;
+    while (reached < end) {
+      consumer.poll(Duration.ofMillis(100)).forEach(each);
+      long position = consumer.position(PLACE, patience);
+      if (position != reached) {
+        reached = position;
+        reachedNanos = System.nanoTime();
+      } else if (System.nanoTime() - reachedNanos > patience.toNanos()) {
+        if (unblockedAt == reached) {
+          throw stalled(reached, end, "the broker holds messages back; check its health");
+        }
+        unblock(admin, reached, end);
+        unblockedAt = reached;
+        reachedNanos = System.nanoTime();
+      }
+    }
   }
 
   private Uuid topicId(SinkAdmin admin) throws IOException, InterruptedException {
@@ -129,20 +160,21 @@ final class Marks {
   }
 
   /**
-   * Applies one message of the topic. A tombstone deletes a mark. Messages that are not marks of
-   * the given outboxes are ignored.
+   * Applies one message of the topic, and returns its outbox. A tombstone deletes a mark. Messages
+   * that are not marks of the given outboxes are ignored.
    */
-  private static void note(
+  private static Optional<String> note(
       ConsumerRecord<byte[], byte[]> mark, Set<String> outboxes, Map<String, Long> newest) {
     String outbox = mark.key() == null ? "" : new String(mark.key(), UTF_8);
-    if (!outboxes.contains(outbox)) {
-      return;
+    if (!outboxes.contains(outbox) || (mark.value() != null && mark.value().length != Long.BYTES)) {
+      return Optional.empty();
     }
     if (mark.value() == null) {
       newest.remove(outbox);
-    } else if (mark.value().length == Long.BYTES) {
+    } else {
       newest.put(outbox, ByteBuffer.wrap(mark.value()).getLong());
     }
+    return Optional.of(outbox);
   }
 
   /** Ends a hanging transaction that has stalled the read, or throws the reason for the stall. */

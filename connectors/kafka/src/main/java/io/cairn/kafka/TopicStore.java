@@ -44,6 +44,9 @@ final class TopicStore implements OutboxStore<Message>, Preflight {
    */
   private static final int MOST_PATIENCE = 8;
 
+  /** An id has 32,767 epochs, and each transaction takes several milliseconds. */
+  private static final Duration JUST_BEGUN = Duration.ofSeconds(30);
+
   private final TopicOutput<?> output;
   private final Kafka kafka;
   private final Consumer<TaskContext> opening;
@@ -51,6 +54,11 @@ final class TopicStore implements OutboxStore<Message>, Preflight {
   private final MarksTopic marksTopic;
   private final DeadLetterTopic deadLetters;
   private volatile @Nullable MessageSender sender;
+
+  /** The outbox that this task has begun, and when. */
+  private volatile String begun = "";
+
+  private volatile long begunNanos;
 
   /** The mark of the outbox that was taken over last. */
   private OptionalLong mark = OptionalLong.empty();
@@ -149,12 +157,34 @@ final class TopicStore implements OutboxStore<Message>, Preflight {
       // The marks topic is prepared after initTransactions. In a cluster that is starting, that
       // call waits until enough brokers are up for the topic's replicas.
       marksTopic.prepare(admin);
-      Long found = marks.read(admin, Set.of(outbox)).get(outbox);
+      Long found = isUnused(admin, outbox) ? null : marks.read(admin, Set.of(outbox)).get(outbox);
       mark = found == null ? OptionalLong.empty() : OptionalLong.of(found);
       return mark;
     } catch (KafkaException e) {
       throw SinkErrors.classify(kafka, outbox, e);
     }
+  }
+
+  @Override
+  public void begun(String outbox) {
+    begunNanos = System.nanoTime();
+    begun = outbox;
+  }
+
+  /**
+   * Returns whether no producer before the present one has had this outbox, so that it has no mark.
+   * Only a read of the whole topic could show that otherwise. Kafka gives a transactional id the
+   * epoch 0 at its first use. It does so again after the id has expired or has used up its epochs,
+   * but neither can have happened to an outbox that has only just begun.
+   */
+  private boolean isUnused(SinkAdmin admin, String outbox)
+      throws IOException, InterruptedException {
+    return outbox.equals(begun)
+        && new TransactionAdmin(admin)
+            .describe(kafka.transactionalId(outbox))
+            .filter(id -> id.producerEpoch() == 0)
+            .isPresent()
+        && System.nanoTime() - begunNanos < JUST_BEGUN.toNanos();
   }
 
   @Override

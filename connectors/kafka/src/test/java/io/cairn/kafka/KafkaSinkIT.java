@@ -431,6 +431,7 @@ class KafkaSinkIT {
   void readingMarksTakesAsLongAsItMakesProgress() throws Exception {
     DrivenSink.write(spoiled(broker.kafka(), "any"), List.of());
     try (Producer<byte[], byte[]> others = Producers.plain(broker.kafka())) {
+      others.send(Marks.mark("first", 3)).get();
       for (int i = 0; i < 90_000; i++) {
         var unused = others.send(Marks.mark(i + "x".repeat(100), 1));
       }
@@ -441,7 +442,9 @@ class KafkaSinkIT {
     long begun = System.nanoTime();
 
     try (SinkAdmin admin = new SinkAdmin(slow)) {
-      assertEquals(Map.of("last", 5L), new Marks(slow, patience).read(admin, Set.of("last")));
+      assertEquals(
+          Map.of("first", 3L, "last", 5L),
+          new Marks(slow, patience).read(admin, Set.of("first", "last")));
     } finally {
       broker.delete(Marks.TOPIC);
     }

@@ -87,9 +87,9 @@ public final class Outbox<T, R>
   /**
    * An outbox without output delivers an empty block at this interval, so that its mark keeps
    * changing. A mark that has not changed for a day therefore belongs to no running job, and an
-   * administrator may delete it.
+   * administrator may delete it. A store that searches a log for the mark finds it near the end.
    */
-  private static final long REFRESH_NANOS = TimeUnit.HOURS.toNanos(1);
+  private static final long REFRESH_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   /** A block ends with the record that makes it at least this large. */
   static final int BLOCK_BYTES = 256 << 10;
@@ -258,6 +258,7 @@ public final class Outbox<T, R>
     OperatorState<Succession.Entry> order =
         context.operatorState(ORDER, Succession.SERIALIZER, OperatorState.Redistribution.UNION);
     String name = OutboxName.draw(context);
+    store.begun(name);
     // If the state was dropped, the blocks of older outboxes are gone and must not be waited for.
     List<Succession.Entry> before = kept.get().isEmpty() ? List.of() : order.get();
     Succession succession = new Succession(name, before, removed.keySet());

@@ -1,6 +1,7 @@
 package io.cairn.api.outbox;
 
 import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.Internal;
 import io.cairn.api.TaskContext;
 import java.io.IOException;
 import java.util.List;
@@ -31,6 +32,13 @@ public interface OutboxStore<R> {
    * Is called once, before all other methods, on the task's thread. Do not wait for the store here.
    */
   default void open(TaskContext context) throws Exception {}
+
+  /**
+   * Tells the store the name of the outbox that this task has just begun. Another task may still
+   * take it over first, once a checkpoint holds its records. Is called once, after {@link #open}.
+   */
+  @Internal
+  default void begun(String outbox) {}
 
   /**
    * Makes this instance the only writer of an outbox. Once this method returns, a transaction that

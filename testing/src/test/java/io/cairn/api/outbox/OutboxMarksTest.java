@@ -92,9 +92,9 @@ class OutboxMarksTest {
   }
 
   @Test
-  void anOutboxWithoutOutputWritesItsMarkEveryHour() throws Exception {
+  void anOutboxWithoutOutputWritesItsMarkEveryFiveMinutes() throws Exception {
     OutboxAttempt idle = OutboxAttempt.open(store, 1, 1, FakeTaskState.NONE);
-    for (int minutes = 0; minutes <= 150; minutes += 10) {
+    for (int minutes = 0; minutes <= 12; minutes++) {
       idle.nanos = Duration.ofMinutes(minutes).toNanos();
       idle.checkpoint();
       idle.deliver();
