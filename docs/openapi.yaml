@@ -747,7 +747,7 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/consistency"}
         - {$ref: "#/components/parameters/limit"}
-        - {name: only, in: query, description: List only the checkpoints that were aborted, schema: {type: string, enum: [aborted]}}
+        - {name: only, in: query, description: "List only the aborted checkpoints, or the slowest of each recent period with the slowest first", schema: {type: string, enum: [aborted, slowest]}}
       responses:
         "200": {description: "The checkpoints, with counts and statistics", content: {application/json: {schema: {$ref: "#/components/schemas/Checkpoints"}}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -1696,7 +1696,7 @@ components:
         severity: {type: string, enum: [warning, critical]}
         kind:
           type: string
-          enum: [no-leader, diverged, old-log, store, job-failed, job-held, job-not-running, job-keeps-failing, output-waits, input-unreachable, job-stands-still, watermark-stalled, watermark-ahead, files-missing, no-checkpoint, checkpoint-aborted, checkpoint-late, coordinator, churn, clock, agent-sick, store-degraded, link, agent-lost, agent-killed, task-not-stopped, jvm-defaults-changed, threads-left, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits, future-timestamps, late-records, bad-records, agent-drains, paused]
+          enum: [no-leader, diverged, old-log, store, job-failed, job-held, job-not-running, job-keeps-failing, output-waits, input-unreachable, job-stands-still, watermark-stalled, watermark-ahead, files-missing, no-checkpoint, checkpoint-aborted, checkpoint-late, commit-goal, coordinator, churn, clock, agent-sick, store-degraded, link, agent-lost, agent-killed, task-not-stopped, jvm-defaults-changed, threads-left, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits, future-timestamps, late-records, bad-records, agent-drains, paused]
         subject: {type: string, description: "A job, an agent or a coordinator, or their number, as in `212 jobs`"}
         subjects: {type: array, maxItems: 100, items: {type: string}}
         count: {type: integer, minimum: 1, description: "The number of subjects"}
@@ -2188,6 +2188,7 @@ components:
         jitterMillis: {$ref: "#/components/schemas/Millis"}
         restartDoublings: {type: integer, minimum: 0, maximum: 20}
         alignmentTimeoutMillis: {type: integer, minimum: -1}
+        commitGoalMillis: {$ref: "#/components/schemas/Millis"}
         recoveryGoalMillis: {$ref: "#/components/schemas/Millis"}
         overheadPercent: {type: integer, minimum: 0, maximum: 100}
         standbyCopies: {type: integer, minimum: 0, maximum: 1}
@@ -2412,16 +2413,18 @@ components:
             instance: {type: [integer, "null"]}
             who: {type: string}
         savepoint: {type: string, description: "The name, if this is a savepoint"}
+        path: {type: array, description: "The critical path of a completed checkpoint, from its request to the sinks' commits. It is empty if the details are no longer kept", items: {$ref: "#/components/schemas/CheckpointStep"}}
+        blamed: {$ref: "#/components/schemas/CheckpointStep"}
         slowest:
           type: object
-          description: The task that the checkpoint waits for. Once all acks have arrived, it is the task that took longest. It is absent if unknown
+          description: The task that the checkpoint waits for. Once it has completed, it is the task with the longest step on the critical path. It is absent if unknown
           required: [task, operator, instance, agent, part, millis]
           properties:
             task: {$ref: "#/components/schemas/Count"}
             operator: {type: string}
             instance: {$ref: "#/components/schemas/Count"}
             agent: {type: string, description: "Empty for an older attempt, whose placement is not kept"}
-            part: {type: string, enum: [BARRIER, ALIGNMENT, LOCAL, UPLOAD], description: "The task's current phase, or the phase that took longest. BARRIER means that a barrier has not arrived"}
+            part: {type: string, enum: [BARRIER, LOCAL, UPLOAD, COMMIT], description: "The task's current phase, or the phase that took longest. BARRIER means that a barrier has not arrived"}
             millis: {type: integer, minimum: 0, description: "The duration of that phase, or 0 while it lasts"}
         salvage: {type: string, description: "Why the attempt ended before all acks had arrived, if it did"}
         status: {type: string, enum: [IN_PROGRESS, COMPLETED, FAILED]}
@@ -2647,6 +2650,30 @@ components:
         lateRecords: {type: array, description: Late records that were dropped, items: {$ref: "#/components/schemas/RecordCount"}}
         futureRecords: {type: array, description: Records whose timestamps are far ahead of the clock, items: {$ref: "#/components/schemas/RecordCount"}}
         badRecords: {type: array, description: Bad records that were skipped or written as dead letters, items: {$ref: "#/components/schemas/RecordCount"}}
+        commits:
+          type: array
+          description: How long the records of each sink wait, from being read until their output is committed
+          items:
+            type: object
+            required: [operator, oldestMillis, records]
+            properties:
+              operator: {type: string}
+              oldestMillis: {type: integer, minimum: 0, description: "The age of the oldest output that is not committed; 0 if there is none"}
+              records: {type: integer, minimum: 0, description: "The records of the last minute in which the sink has committed any"}
+              medianMillis: {type: integer, minimum: 0, description: "Of those records. This and the next field are absent without any"}
+              p99Millis: {type: integer, minimum: 0}
+    CheckpointStep:
+      type: object
+      description: A step that a checkpoint has waited for. As `blamed`, it is the longest step, or the one that the checkpoint lacks
+      required: [phase, what, millis]
+      properties:
+        phase: {type: string, enum: [LOG, BARRIER, LOCAL, UPLOAD, METADATA, COMMIT]}
+        what: {type: string, description: The step in words}
+        millis: {type: integer, minimum: 0, description: "Its duration, or 0 if it has not ended"}
+        task: {type: integer, minimum: 0, description: This and the next fields are absent unless one task took the time}
+        operator: {type: string}
+        instance: {type: integer, minimum: 0}
+        agent: {type: string}
     RecordCount:
       type: object
       description: The count of one kind of record at one operator
@@ -2661,7 +2688,7 @@ components:
       required: [job, kind, operator, severity, what, why, forMillis, next]
       properties:
         job: {type: string}
-        kind: {type: string, enum: [task-not-stopped, jvm-defaults-changed, threads-left, output-waits, input-unreachable, watermark-stalled, watermark-ahead, future-timestamps, late-records, bad-records, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits, scaling, upgrade-rolled-back, files-replaced]}
+        kind: {type: string, enum: [task-not-stopped, jvm-defaults-changed, threads-left, output-waits, input-unreachable, watermark-stalled, watermark-ahead, future-timestamps, late-records, bad-records, commit-goal, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits, scaling, upgrade-rolled-back, files-replaced]}
         operator: {type: string, description: Empty if it concerns the whole job}
         severity: {type: string, enum: [warning, critical]}
         what: {type: string}
@@ -2723,6 +2750,7 @@ components:
         paused: {type: boolean}
         restartDoublings: {type: integer, minimum: 0, maximum: 20}
         alignmentTimeoutMillis: {type: integer, minimum: -1}
+        commitGoalMillis: {$ref: "#/components/schemas/Millis"}
         recoveryGoalMillis: {$ref: "#/components/schemas/Millis"}
         overheadPercent: {type: integer, minimum: 0, maximum: 100}
         standbyCopies: {type: integer, minimum: 0, maximum: 1}

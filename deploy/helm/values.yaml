@@ -195,7 +195,7 @@ backup:
 #       image: registry.example/revenue:1.4
 #       jar: /app/revenue.jar
 #       class: com.example.Revenue
-#       settings: {intervalMillis: 10000, maxParallelism: 16}
+#       settings: {commitGoalMillis: 2000, maxParallelism: 16}
 #
 # A Flink job has the key sql or flink, and an image with Flink (docs/kubernetes.md).
 jobs: {}

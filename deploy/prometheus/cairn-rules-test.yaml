@@ -244,6 +244,21 @@ tests:
               summary: "Cairn main: job flights keeps failing and restarting"
               next: "cairn job show flights"
 
+  - name: a job misses its commit goal for a while
+    interval: 1m
+    input_series:
+      - {series: 'cairn_job_alarm{cluster="main",instance="c1",job="orders",job_id="7",kind="commit-goal"}', values: "0 0 1 1 0x3"}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: CairnCommitGoalMissed}
+      - eval_time: 3m
+        alertname: CairnCommitGoalMissed
+        exp_alerts:
+          - exp_labels: {severity: ticket, cluster: main, job: orders, job_id: "7"}
+            exp_annotations:
+              summary: "Cairn main: more than 1 % of the records of job orders keep missing its commit goal"
+              next: "cairn job show orders; docs/commit-latency.md#when-the-goal-is-missed"
+      - {eval_time: 5m, alertname: CairnCommitGoalMissed}
+
   - name: the leader raises output-waits for a while for one job, and never for another with the same measure
     interval: 1m
     input_series:

@@ -205,6 +205,13 @@ groups:
           summary: "Cairn {{ $labels.cluster }}: output of job {{ $labels.job }} has waited {{ $value | humanizeDuration }} for the store of {{ $labels.operator }} {{ $labels.store }}"
           next: "cairn job show {{ $labels.job }}; docs/troubleshooting.md#output-waits"
 
+      - alert: CairnCommitGoalMissed
+        expr: max by (cluster, job, job_id) (cairn_job_alarm{kind="commit-goal"}) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "Cairn {{ $labels.cluster }}: more than 1 % of the records of job {{ $labels.job }} keep missing its commit goal"
+          next: "cairn job show {{ $labels.job }}; docs/commit-latency.md#when-the-goal-is-missed"
+
       - alert: CairnInputUnreachable
         expr: |
           max by (cluster, job, job_id) (cairn_job_input_unreachable_seconds)

@@ -263,7 +263,7 @@ final class SimulatedAttempt implements TaskDirectories, TaskListener {
   }
 
   @Override
-  public void committed(int task, long checkpointId) {
+  public void committed(int task, long checkpointId, long tookMillis) {
     reports.add(
         new CheckpointEvent.SinkCommitted(job, attempt, task, new CheckpointId(checkpointId)));
   }

@@ -117,5 +117,10 @@ public final class SinceLevel {
   /** A checkpoint records whether some of its files lack replicas. */
   public static final int COUNTED_REPLICAS = 16;
 
+  /**
+   * The log records what each step of a checkpoint took, and a job keeps its slowest checkpoints.
+   */
+  public static final int CRITICAL_PATHS = 16;
+
   private SinceLevel() {}
 }

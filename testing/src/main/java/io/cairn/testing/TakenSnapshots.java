@@ -138,7 +138,7 @@ final class TakenSnapshots implements TaskDirectories, TaskListener {
   public void barrierTaken(int task, long checkpointId) {}
 
   @Override
-  public void committed(int task, long checkpointId) {
+  public void committed(int task, long checkpointId, long tookMillis) {
     committed.merge(task, checkpointId, Math::max);
   }
 

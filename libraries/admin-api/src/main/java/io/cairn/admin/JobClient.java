@@ -77,6 +77,11 @@ public final class JobClient {
     return get("/checkpoints?only=aborted&limit=" + limit, CheckpointHistory.class);
   }
 
+  /** Returns the slowest checkpoint of each recent period, the slowest of all first. */
+  public CheckpointHistory slowestCheckpoints(int limit) throws InterruptedException {
+    return get("/checkpoints?only=slowest&limit=" + limit, CheckpointHistory.class);
+  }
+
   /** Returns a checkpoint with its tasks. */
   public CheckpointInfo checkpoint(long id) throws InterruptedException {
     return get("/checkpoints/" + id, CheckpointInfo.class);

@@ -41,6 +41,8 @@ public enum AlarmKind {
   CHECKPOINT_ABORTED,
   /** A checkpoint is taking much longer than earlier ones did. */
   CHECKPOINT_LATE,
+  /** More than 1 % of a job's records keep missing its commit goal. */
+  COMMIT_GOAL,
   /** A coordinator does not answer, or lags behind the leader's log. */
   COORDINATOR,
   /** The leader changes too often. */

@@ -4,6 +4,7 @@ import io.cairn.admin.answer.JobTrouble;
 import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.alarm.ReplicaComparison.Answer;
 import io.cairn.coordinator.progress.JobProgress;
+import io.cairn.coordinator.progress.MissedGoals;
 import io.cairn.coordinator.progress.Trouble;
 import io.cairn.coordinator.progress.TroubleMemory;
 import io.cairn.coordinator.progress.TroubleRules;
@@ -68,8 +69,9 @@ public final class JobTroubles {
       } else {
         long every = Pace.of(job, state.elapsedMillis()).everyMillis();
         List<Trouble> known = memory.troubles(nowMillis);
-        next.put(
-            job.id(), memory.with(TroubleRules.of(progress, known, every, wallMillis), nowMillis));
+        List<Trouble> found = new ArrayList<>(TroubleRules.of(progress, known, every, wallMillis));
+        found.addAll(MissedGoals.of(job, progress.waits(), known));
+        next.put(job.id(), memory.with(found, nowMillis));
       }
     }
     jobs = next;

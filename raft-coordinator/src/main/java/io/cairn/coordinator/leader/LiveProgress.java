@@ -14,6 +14,7 @@ import io.cairn.coordinator.leader.agents.StoreWarnings;
 import io.cairn.coordinator.leader.placement.CopyBoard;
 import io.cairn.coordinator.leader.sickness.HealthBoard;
 import io.cairn.coordinator.leader.store.RefusedDeletions;
+import io.cairn.coordinator.progress.CommitWaits;
 import io.cairn.coordinator.progress.RecentPaces;
 import io.cairn.coordinator.progress.ReportedProgress;
 import io.cairn.coordinator.progress.TaskCounters;
@@ -109,6 +110,7 @@ public final class LiveProgress implements AgentTroubles {
   private final HealthBoard health = new HealthBoard();
   private final RefusedDeletions deletions = new RefusedDeletions(System::nanoTime);
   private final ReportedProgress tasks = new ReportedProgress(System::nanoTime);
+  private final CommitWaits waits = new CommitWaits(System::nanoTime);
   private final JobPlans plans = new JobPlans(System::nanoTime);
   private final Taps taps = new Taps(System::nanoTime, System::currentTimeMillis);
   private final KeyLookups keys = new KeyLookups(System::nanoTime);
@@ -194,6 +196,16 @@ public final class LiveProgress implements AgentTroubles {
   /** Returns the rates and lags that tasks report. */
   public ReportedProgress tasks() {
     return tasks;
+  }
+
+  /** Returns how long the output of sinks waits for its commit. */
+  public CommitWaits waits() {
+    return waits;
+  }
+
+  @Override
+  public long commitIntervalMillis(JobId job, long goalMillis) {
+    return waits.intervalMillis(job, goalMillis);
   }
 
   /** Returns the users' unanswered requests to describe the job that a jar defines. */
@@ -293,6 +305,7 @@ public final class LiveProgress implements AgentTroubles {
     kills.clear();
     codeWarnings.clear();
     tasks.clear();
+    waits.retain(job -> false);
     taps.clear();
     keys.clear();
     clients.clear();

@@ -10,12 +10,14 @@ import io.cairn.coordinator.leader.placement.JobCopies;
 import io.cairn.coordinator.leader.placement.Standby;
 import io.cairn.coordinator.progress.HealthFigures;
 import io.cairn.coordinator.progress.JobProgress;
+import io.cairn.coordinator.progress.SinkWait;
 import io.cairn.coordinator.progress.Trouble;
 import io.cairn.coordinator.progress.Watermarks;
 import io.cairn.coordinator.state.graph.OperatorNode;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.process.metrics.Metrics;
+import io.cairn.protocol.WaitHistogram;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import java.util.ArrayList;
@@ -37,7 +39,12 @@ public final class HealthMeters {
    */
   private static final long UNKNOWN = -1;
 
+  /** The bounds of the histogram's buckets in seconds. They include the usual commit goals. */
+  private static final List<Double> WAIT_BOUNDS =
+      List.of(0.02, 0.05, 0.1, 0.2, 0.5, 1.0, 2.0, 5.0, 10.0, 20.0, 60.0, 300.0);
+
   private final Reports reports;
+  private final List<Metrics.Series> waits = new ArrayList<>();
   private final Map<Gauge, MultiGauge> gauges = new EnumMap<>(Gauge.class);
   private final Map<Gauge, List<MultiGauge.Row<?>>> rows = new EnumMap<>(Gauge.class);
 
@@ -60,7 +67,7 @@ public final class HealthMeters {
   }
 
   private enum Gauge {
-    SINK_WAITING_SECONDS("Age of the oldest output that waits for the store"),
+    SINK_WAITING_SECONDS("Age of the oldest output that waits for its checkpoint or for the store"),
     SINK_WAITING_BYTES("Size of the output that waits for the store"),
     SINK_DELIVERED_RECORDS("Records that the store has accepted since the tasks started"),
     SINK_FAILING("1 while a failed call to the store is being retried"),
@@ -96,10 +103,17 @@ public final class HealthMeters {
 
   /** Registers the metrics. */
   public static void register(Metrics metrics, Reports reports) {
-    metrics.source(new HealthMeters(reports, metrics)::look);
+    HealthMeters meters = new HealthMeters(reports, metrics);
+    metrics.source(meters::look);
+    metrics.histogram(
+        "sink_commit_wait_seconds",
+        "Time from reading a record until its output was committed",
+        WAIT_BOUNDS,
+        () -> meters.waits);
   }
 
   private void look() {
+    waits.clear();
     ClusterState state = reports.leaderState();
     for (JobState job : JobMeters.shown(state)) {
       if (!job.status().isEnded()) {
@@ -123,7 +137,12 @@ public final class HealthMeters {
 
   private void sinks(JobProgress progress, JobHealth health, Tags ofJob) {
     for (OperatorNode node : progress.graph().operators()) {
-      if (node.kind() != OperatorNode.Kind.SINK) {
+      SinkWait wait =
+          progress.waits().stream()
+              .filter(of -> of.operator().equals(node.id()))
+              .findAny()
+              .orElse(null);
+      if (node.kind() != OperatorNode.Kind.SINK && wait == null) {
         continue;
       }
       JobHealth.Sink sink =
@@ -134,7 +153,19 @@ public final class HealthMeters {
       Tags tags = ofJob.and("operator", node.id(), "store", sink == null ? "" : sink.store());
       Long bytes = sink == null ? null : sink.waitingBytes();
       Long delivered = sink == null ? null : sink.deliveredRecords();
-      add(Gauge.SINK_WAITING_SECONDS, tags, sink == null ? UNKNOWN : sink.waitingMillis() / 1e3);
+      long oldest =
+          Math.max(
+              sink == null ? UNKNOWN : sink.waitingMillis(),
+              wait == null ? UNKNOWN : wait.oldestMillis());
+      add(Gauge.SINK_WAITING_SECONDS, tags, oldest < 0 ? UNKNOWN : oldest / 1e3);
+      if (wait != null) {
+        WaitHistogram total = wait.total();
+        waits.add(
+            new Metrics.Series(
+                ofJob.and("operator", node.id()),
+                seconds -> total.recordsUpTo(seconds * 1e3),
+                total.sumMillis() / 1e3));
+      }
       add(Gauge.SINK_WAITING_BYTES, tags, Objects.requireNonNullElse(bytes, UNKNOWN).doubleValue());
       add(
           Gauge.SINK_DELIVERED_RECORDS,

@@ -44,7 +44,8 @@ public final class HealthFigures {
       count(node.id(), tasks, TaskHealth::bad).ifPresent(bad::add);
       first += node.parallelism();
     }
-    return new JobHealth(sinks, inputs, late, future, bad);
+    return new JobHealth(
+        sinks, inputs, late, future, bad, job.waits().stream().map(SinkWait::view).toList());
   }
 
   private static <T> List<T> reported(

@@ -7,6 +7,7 @@ import io.cairn.coordinator.state.graph.OperatorNode;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
@@ -21,8 +22,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param graph the graph of the job
  * @param tasks the metrics of the tasks that have reported, by task number
+ * @param waits how long the output of each sink waits for its commit
  */
-public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
+public record JobProgress(
+    JobGraph graph, SortedMap<Integer, TaskPace> tasks, List<SinkWait> waits) {
+
+  /** Creates the progress of a job whose sinks have reported no waits. */
+  public JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
+    this(graph, tasks, List.of());
+  }
+
   /** A task counts as stalled when it has made no progress for at least this long. */
   static final long STILL_MILLIS = 20_000;
 

@@ -35,7 +35,9 @@ public record Trouble(
     /** Late records are dropped. */
     LATE_RECORDS,
     /** Bad records are skipped, or written as dead letters. */
-    BAD_RECORDS;
+    BAD_RECORDS,
+    /** More than 1 % of the records keep missing the commit goal. */
+    COMMIT_GOAL;
 
     /** Returns whether this kind of trouble delays the job's output. */
     public boolean delaysOutput() {

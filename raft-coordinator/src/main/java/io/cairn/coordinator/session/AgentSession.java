@@ -17,6 +17,7 @@ import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.member.Symptom;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Placement;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Incarnation;
@@ -250,6 +251,7 @@ final class AgentSession {
       JobViewCache cache,
       List<Member> members) {
     hear(heartbeat, progress);
+    hearOfWaits(heartbeat, progress, state);
     hearOfResources(heartbeat, progress, state);
     progress.releases().heard(self, heartbeat.getRelease(), state);
     InspectionMessages.hear(agent(), heartbeat, entries, progress);
@@ -287,6 +289,17 @@ final class AgentSession {
       }
       connection.send(settings.answer().setHeartbeatReply(reply).build());
     }
+  }
+
+  private void hearOfWaits(AgentHeartbeat heartbeat, LiveProgress progress, ClusterState state) {
+    entries.each(
+        heartbeat.getActivityList(),
+        task -> {
+          JobState job = task.hasWaits() ? state.job(new JobId(task.getJobId())) : null;
+          if (job != null) {
+            progress.waits().put(job, task.getTask(), task.getWaits());
+          }
+        });
   }
 
   private void hearOfResources(

@@ -382,6 +382,7 @@ final class Sessions {
         };
     cache.retain(running);
     progress.tasks().retain(running);
+    progress.waits().retain(running);
     progress.retain(
         (jobId, id) -> {
           JobState job = state.job(jobId);

@@ -11,6 +11,9 @@ import io.cairn.coordinator.metrics.TimedProposals;
 import io.cairn.coordinator.session.SessionLoad;
 import io.cairn.coordinator.state.event.HealthEvent;
 import io.cairn.coordinator.state.member.Symptom;
+import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.value.JobId;
+import io.cairn.protocol.v1.SinkWaits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,6 +70,8 @@ class MetricNamesTest {
     new PlayedCopies(admin, 1).publish(null);
     admin.replica.applyAsOther(
         List.of(new HealthEvent.AgentExcluded(PlayedCopies.OWNER, 0, Symptom.DISK, "")));
+    JobState job = admin.replica.state().existing(new JobId(1));
+    admin.progress.waits().put(job, job.spec().graph().sinks()[0], SinkWaits.getDefaultInstance());
     String document = Files.readString(Path.of("../docs/metrics.md"));
     int from = document.indexOf("## Of a coordinator");
     String ofCoordinators = document.substring(from, document.indexOf("## Of an agent"));

@@ -246,7 +246,7 @@ final class WarmUp {
     }
 
     @Override
-    public void committed(int task, long checkpointId) {
+    public void committed(int task, long checkpointId, long tookMillis) {
       if (checkpointId == number) {
         committed.complete(null);
       }

@@ -319,9 +319,19 @@ public final class AttemptHost implements HostedJobs.Host {
   @Override
   public List<io.cairn.protocol.v1.TaskActivity> activity() {
     AttemptRuntime running = runtime;
-    return running == null || state != State.RUNNING
-        ? List.of()
-        : running.activity().stream().map(task -> ProgressMessages.of(task, attempt())).toList();
+    if (running == null || state != State.RUNNING) {
+      return List.of();
+    }
+    // A wait is counted once. The activity of new code is also looked at without being sent.
+    boolean takesWaits = !isOnProbation();
+    return running.activity().stream()
+        .map(
+            task ->
+                ProgressMessages.of(
+                    task,
+                    attempt(),
+                    takesWaits ? running.takeWaits(task.load()) : Optional.empty()))
+        .toList();
   }
 
   @Override

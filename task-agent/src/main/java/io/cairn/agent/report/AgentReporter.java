@@ -106,7 +106,7 @@ public final class AgentReporter implements SnapshotReports {
     report(task, TaskPhase.TASK_PHASE_STARTED, checkpointId);
   }
 
-  void committed(HostedTask task, long checkpointId) {
+  void committed(HostedTask task, long checkpointId, long tookMillis) {
     history.sinkCommit(task, checkpointId);
     meters.committed();
     session.accept(
@@ -116,6 +116,7 @@ public final class AgentReporter implements SnapshotReports {
                 .setAttempt(task.attempt())
                 .setTask(task.task())
                 .setCheckpointId(checkpointId)
+                .setCommitMillis(tookMillis)
                 .build()));
   }
 

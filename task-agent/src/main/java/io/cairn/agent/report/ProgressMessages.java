@@ -10,8 +10,10 @@ import io.cairn.protocol.v1.InputLeft;
 import io.cairn.protocol.v1.InputTrouble;
 import io.cairn.protocol.v1.RecordTally;
 import io.cairn.protocol.v1.SinkDelivery;
+import io.cairn.protocol.v1.SinkWaits;
 import io.cairn.protocol.v1.TaskActivity;
 import io.cairn.protocol.v1.WatermarkValues;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -34,7 +36,8 @@ public final class ProgressMessages {
 
   private ProgressMessages() {}
 
-  public static TaskActivity of(io.cairn.agent.runtime.TaskActivity task, long attempt) {
+  public static TaskActivity of(
+      io.cairn.agent.runtime.TaskActivity task, long attempt, Optional<SinkWaits> waits) {
     TaskLoad load = task.load();
     TaskActivity.Builder message =
         TaskActivity.newBuilder()
@@ -82,6 +85,7 @@ public final class ProgressMessages {
                     .setSink(one.isSink())
                     .setRecords(one.records()));
     add(task.health(), message);
+    waits.ifPresent(message::setWaits);
     return message.build();
   }
 

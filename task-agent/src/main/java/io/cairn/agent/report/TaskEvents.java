@@ -75,8 +75,8 @@ public final class TaskEvents implements TaskListener {
   }
 
   @Override
-  public void committed(int task, long checkpointId) {
-    reporter.committed(hosted(task), checkpointId);
+  public void committed(int task, long checkpointId, long tookMillis) {
+    reporter.committed(hosted(task), checkpointId, tookMillis);
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.cairn.agent.task.TaskIdentity;
 import io.cairn.agent.task.TaskPlace;
 import io.cairn.agent.task.exchange.AligningTask;
 import io.cairn.api.bare.BareOperator;
+import io.cairn.protocol.v1.SinkWaits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -42,6 +43,7 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
   private final List<Thread> threads = new ArrayList<>();
   private final JobThreads jobThreads;
   private final SinkGates sinkGates = new SinkGates();
+  private final CommitWatch commits = new CommitWatch();
 
   /** The input channels whose senders are on other agents. */
   private final List<InputChannel> registered = new ArrayList<>();
@@ -73,7 +75,8 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
             listener,
             Math.max(1, atOnce),
             this::failed,
-            sinkGates);
+            sinkGates,
+            commits);
     for (List<TaskIdentity> tasks : all) {
       ChainInbox inbox = new ChainInbox(broken(tasks.get(0).task()));
       chains.add(
@@ -135,6 +138,13 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
   /** Returns the progress and health of each running task. Always call it from the same thread. */
   public List<TaskActivity> activity() {
     return chains.stream().flatMap(chain -> chain.activity().stream()).toList();
+  }
+
+  /**
+   * Returns the waits for a commit that a task has measured since the last call, if it has a sink.
+   */
+  public Optional<SinkWaits> takeWaits(TaskLoad task) {
+    return commits.take(task);
   }
 
   /**
@@ -248,6 +258,7 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
 
   @Override
   public void tell(Orders orders) {
+    commits.told(orders);
     chains.forEach(chain -> chain.tasks().inbox().tell(orders));
   }
 

@@ -43,7 +43,12 @@ record BareHost(
 
   @Override
   public void committed(long checkpointId) {
-    services.listener().committed(task, checkpointId);
+    services.committed(task, checkpointId);
+  }
+
+  @Override
+  public void committedInside(long checkpointId) {
+    long unused = services.commits().committed(task, checkpointId);
   }
 
   @Override

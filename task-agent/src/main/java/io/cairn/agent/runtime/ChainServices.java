@@ -17,6 +17,7 @@ import java.util.function.Consumer;
  * @param atOnce the number of the job's tasks that can run at the same time, on all agents together
  * @param failures receives task failures that are detected outside the task's own thread
  * @param sinkGates guards the sinks that have no fencing
+ * @param commits times the commits of the sinks
  */
 record ChainServices(
     StateResources stateResources,
@@ -27,7 +28,13 @@ record ChainServices(
     TaskListener listener,
     int atOnce,
     Consumer<TaskFailure> failures,
-    SinkGates sinkGates) {
+    SinkGates sinkGates,
+    CommitWatch commits) {
+
+  /** Reports that a sink task has committed all its transactions up to a checkpoint. */
+  void committed(int task, long checkpointId) {
+    listener.committed(task, checkpointId, commits.committed(task, checkpointId));
+  }
 
   /** Returns the settings for a task's state store. */
   StateSettings stateSettings(TaskIdentity task) {

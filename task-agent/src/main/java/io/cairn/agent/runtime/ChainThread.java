@@ -374,9 +374,11 @@ final class ChainThread implements Runnable {
     ChainTurns turns = new ChainTurns(machine, inbox, System::nanoTime, System::currentTimeMillis);
     thread = Thread.currentThread();
     boolean open = openAtFirst;
+    CommitWatch.OfChain sinks = services.commits().watch(tasks.tasks(), times, bareOperator());
     while (!Thread.currentThread().isInterrupted()) {
       finishedTurns.setOpaque(finishedTurns.getPlain() + 1);
       boolean more = turns.next();
+      sinks.turnEnded(more);
       open = open || reportIfOpen();
       if (!more) {
         inbox.await(turns.untilNanos(), turns.barriersWanted(), machine.callShare());

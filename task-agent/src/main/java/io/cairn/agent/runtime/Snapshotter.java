@@ -46,7 +46,9 @@ final class Snapshotter implements TaskSnapshots {
   private final Executor localStages;
   private final Consumer<TaskFailure> failures;
   private final int atOnce;
+  private final CommitWatch commits;
   private long reachedNanos;
+  private long heldNanos;
 
   /**
    * The lock that is held while the listener is called. It ensures that the listener is never
@@ -68,6 +70,7 @@ final class Snapshotter implements TaskSnapshots {
     this.localStages = services.localStages();
     this.failures = services.failures();
     this.atOnce = services.atOnce();
+    this.commits = services.commits();
   }
 
   @Override
@@ -83,24 +86,36 @@ final class Snapshotter implements TaskSnapshots {
     }
   }
 
+  @Override
+  public void forwarding() {
+    heldNanos = System.nanoTime() - reachedNanos;
+  }
+
   /** Captures the state, and hands the rest of the work to the {@code localStages} pool. */
   @Override
   public void begin(long checkpointId, Alignment alignment, CompletableFuture<Void> outside)
       throws Exception {
+    commits.barrier(task, checkpointId, reachedNanos);
     context.states().keepLists();
     Optional<PendingSnapshot> begun = begin(checkpointId);
     if (begun.isPresent()) {
       StateMetrics metrics = store.metrics();
       long since = reachedNanos;
       long stoodNanos = System.nanoTime() - since;
-      AtBarrier atBarrier = new AtBarrier(checkpointId, alignment, since, stoodNanos, metrics);
+      AtBarrier atBarrier =
+          new AtBarrier(checkpointId, alignment, since, heldNanos, stoodNanos, metrics);
       localStages.execute(() -> finish(begun.get(), atBarrier, outside));
     }
   }
 
   /** The measurements that are taken at the barrier. */
   private record AtBarrier(
-      long checkpointId, Alignment alignment, long since, long stoodNanos, StateMetrics metrics) {}
+      long checkpointId,
+      Alignment alignment,
+      long since,
+      long heldNanos,
+      long stoodNanos,
+      StateMetrics metrics) {}
 
   /** A complete snapshot, and the time that it has taken beside the task's thread. */
   private record Finished(
@@ -209,6 +224,7 @@ final class Snapshotter implements TaskSnapshots {
             alignment.bytes(),
             alignment.inFlightBytes(),
             TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - atBarrier.since()),
+            TimeUnit.NANOSECONDS.toMillis(atBarrier.heldNanos()),
             new SnapshotCost(
                 atBarrier.stoodNanos() + finished.besideNanos(), atBarrier.stoodNanos(), atOnce),
             atBarrier.metrics(),

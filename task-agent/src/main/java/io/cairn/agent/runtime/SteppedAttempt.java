@@ -108,7 +108,8 @@ public final class SteppedAttempt implements AttemptControl {
             listener,
             1,
             failed,
-            new SinkGates());
+            new SinkGates(),
+            new CommitWatch());
     for (List<TaskIdentity> tasks : new TaskChains(spec, spec.places().get(0).agentId()).all()) {
       ChainInbox inbox = new ChainInbox(why -> failed.accept(new TaskFailure(-1, why, true)));
       chains.add(new Stepped(TaskChain.of(tasks, inbox)));

@@ -109,7 +109,7 @@ final class TaskCodeFactory implements OperatorCode.Cases<TaskCodeFactory.Made> 
             context,
             context.store().operatorState(),
             task.spec().restoredCheckpoint(),
-            checkpointId -> services.listener().committed(task.task(), checkpointId),
+            checkpointId -> services.committed(task.task(), checkpointId),
             Optional.of(
                 new SinkTaskCode.Spooling(
                     services.directories().spool(task.task()), sinkCalls(task))));

@@ -37,8 +37,12 @@ public interface TaskListener {
    */
   void declined(int task, long checkpointId, String reason);
 
-  /** Called when a sink task has committed all its transactions up to this checkpoint. */
-  void committed(int task, long checkpointId);
+  /**
+   * Called when a sink task has committed all its transactions up to this checkpoint.
+   *
+   * @param tookMillis the time since the agent heard that the checkpoint had completed
+   */
+  void committed(int task, long checkpointId, long tookMillis);
 
   /** Called when a task leaves bytes for the job's client. */
   default void result(byte[] result) {}

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param inFlightBytes the size of the in-flight records that an unaligned checkpoint has added to
  *     the snapshot
  * @param localMillis the time from the last barrier until the snapshot was complete
+ * @param heldMillis the part of that time before the task passed the barrier on
  * @param cost the cost of the snapshot so far, without its upload
  * @param metrics the metrics of the task's keyed state at the barrier
  * @param recycler null unless the snapshot continues a changelog
@@ -26,6 +27,7 @@ public record TaskSnapshot(
     long alignBytes,
     long inFlightBytes,
     long localMillis,
+    long heldMillis,
     SnapshotCost cost,
     StateMetrics metrics,
     @Nullable SnapshotRecycler recycler) {
@@ -42,6 +44,7 @@ public record TaskSnapshot(
         alignBytes,
         0,
         localMillis,
+        0,
         SnapshotCost.NONE,
         StateMetrics.NONE,
         null);

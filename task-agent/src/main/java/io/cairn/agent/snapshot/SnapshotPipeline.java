@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -438,13 +439,15 @@ public final class SnapshotPipeline {
 
   private SnapshotStats stats(SnapshotId id, Upload upload, StoredSnapshot stored) {
     JobView view = viewOf(id.jobId());
-    boolean counts = view != null && view.getFormatLevel() >= SinceLevel.COUNTED_REPLICAS;
+    int level = view == null ? 0 : view.getFormatLevel();
+    boolean counts = level >= SinceLevel.COUNTED_REPLICAS;
     return SnapshotStats.newBuilder()
         .setAlignMillis(upload.snapshot.alignMillis())
         .setBarrierMillis(announcements.millisUntil(id, upload.begunNanos))
         .setOvertakenBytes(upload.snapshot.inFlightBytes())
         .setLocalMillis(upload.snapshot.localMillis())
-        .setUploadMillis(upload.took.toMillis())
+        .setUploadMillis(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - upload.takenNanos))
+        .setHeldMillis(level >= SinceLevel.CRITICAL_PATHS ? upload.snapshot.heldMillis() : 0)
         .setUploadedBytes(stored.uploadedBytes())
         .setCostMicros(upload.snapshot.cost().micros(uploader.nanosFor(stored.uploadedBytes())))
         .setUnderReplicatedFiles(counts ? uploader.underReplicated(upload.root, stored) : 0)

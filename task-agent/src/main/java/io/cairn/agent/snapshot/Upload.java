@@ -22,6 +22,9 @@ final class Upload implements UploadListener {
   /** The {@link System#nanoTime} at which the task began the snapshot. */
   final long begunNanos;
 
+  /** The {@link System#nanoTime} at which the snapshot was complete on this machine. */
+  final long takenNanos = System.nanoTime();
+
   boolean begun;
 
   /** How long the upload has taken, once it has ended. */
@@ -35,7 +38,7 @@ final class Upload implements UploadListener {
   Upload(TaskSnapshot snapshot, String taskName) {
     this.snapshot = snapshot;
     this.taskName = taskName;
-    this.begunNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(snapshot.localMillis());
+    this.begunNanos = takenNanos - TimeUnit.MILLISECONDS.toNanos(snapshot.localMillis());
   }
 
   @Override

@@ -90,6 +90,7 @@ public final class Task {
     code.prepare(checkpointId);
     InFlightRecords.keep(inFlight, state);
     snapshots.prepared();
+    snapshots.forwarding();
     for (OutputPort port : ports) {
       port.barrier(barrier);
     }

@@ -29,4 +29,7 @@ public interface TaskSnapshots {
    */
   void begin(long checkpointId, Alignment alignment, CompletableFuture<Void> outside)
       throws Exception;
+
+  /** Called just before the task passes the barrier on to its outputs. */
+  default void forwarding() {}
 }

@@ -81,6 +81,7 @@ public class AgentMetersTest {
               0,
               0,
               9,
+              0,
               new SnapshotCost(5_000_000, 3_000_000, 1),
               StateMetrics.NONE,
               null));

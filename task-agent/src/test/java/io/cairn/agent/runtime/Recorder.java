@@ -99,7 +99,7 @@ final class Recorder implements TaskListener {
   }
 
   @Override
-  public synchronized void committed(int task, long checkpointId) {
+  public synchronized void committed(int task, long checkpointId, long tookMillis) {
     committed.merge(task, checkpointId, Math::max);
     notifyAll();
   }

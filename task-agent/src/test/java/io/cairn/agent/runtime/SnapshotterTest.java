@@ -49,7 +49,16 @@ class SnapshotterTest implements TaskDirectories {
     UserMetrics metrics = new UserMetrics();
     var services =
         new ChainServices(
-            resources, Map.of(), metrics, stages::add, this, reported, 1, reported::failed, null);
+            resources,
+            Map.of(),
+            metrics,
+            stages::add,
+            this,
+            reported,
+            1,
+            reported::failed,
+            null,
+            new CommitWatch());
     StoreContext context = new StoreContext(task, store, Map.of(), new TaskMeters(metrics, task));
     snapshotter = new Snapshotter(0, context, services);
     snapshotter.begin(1, Alignment.NONE, sinkFiles);

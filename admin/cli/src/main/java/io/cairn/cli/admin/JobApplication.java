@@ -12,6 +12,7 @@ import io.cairn.cli.CliException;
 import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.wanted.ApplyOptions;
 import io.cairn.cli.wanted.DeployedJob;
+import io.cairn.cli.wanted.FileSinkWarning;
 import io.cairn.cli.wanted.JobChange;
 import io.cairn.cli.wanted.JobChange.Action;
 import io.cairn.cli.wanted.JobPlanning;
@@ -104,7 +105,7 @@ final class JobApplication {
         return false;
       }
     }
-    apply(wanted.name(), old, change);
+    apply(wanted, old, change);
     return true;
   }
 
@@ -139,8 +140,9 @@ final class JobApplication {
         && !job.upgrade().oldJarSha256().equals(jar);
   }
 
-  private void apply(String name, @Nullable DeployedJob old, JobChange change)
+  private void apply(WantedJob wanted, @Nullable DeployedJob old, JobChange change)
       throws InterruptedException {
+    String name = wanted.name();
     ObjectNode result = change.json().put("job", name).put("dryRun", options.dryRun());
     steps.say(List.of(name + ": " + headline(change.action(), old)));
     steps.say(change.lines());
@@ -148,6 +150,9 @@ final class JobApplication {
         && old.job().beginsAgain()
         && Set.of(Action.RESCALE, Action.MOVE).contains(change.action())) {
       steps.warn(List.of(StateLoss.warning(old.job(), "the " + change.action().word())), result);
+    }
+    if (change.action() != Action.NONE) {
+      steps.warn(FileSinkWarning.of(wanted.jar(), wanted.entryClass(), wanted.settings()), result);
     }
     boolean newCode = change.action() == Action.SUBMIT || change.action() == Action.UPGRADE;
     try {

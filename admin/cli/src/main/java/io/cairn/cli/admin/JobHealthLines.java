@@ -26,8 +26,14 @@ final class JobHealthLines {
     List<String> lines = new ArrayList<>();
     JobHealth health = progress.health();
     for (JobHealth.Sink sink : health.sinks()) {
-      lines.add(sink(sink, hasAlarm(sink, progress)));
+      boolean uncommitted =
+          health.commits().stream()
+              .anyMatch(wait -> wait.operator().equals(sink.operator()) && wait.oldestMillis() > 0);
+      lines.add(sink(sink, hasAlarm(sink, progress), uncommitted));
     }
+    health.commits().stream()
+        .filter(wait -> wait.records() > 0 || wait.oldestMillis() > 0)
+        .forEach(wait -> lines.add(commits(wait)));
     counts(lines, "late records dropped", health.lateRecords());
     counts(lines, "timestamps far ahead of the clock", health.futureRecords());
     counts(lines, "bad records left out", health.badRecords());
@@ -52,7 +58,7 @@ final class JobHealthLines {
    * Renders one sink. The sink's last error is left out if the sink has an alarm, because the alarm
    * shows that error.
    */
-  private static String sink(JobHealth.Sink sink, boolean hasAlarm) {
+  private static String sink(JobHealth.Sink sink, boolean hasAlarm, boolean uncommitted) {
     String store = sink.store();
     List<String> parts = new ArrayList<>();
     if (sink.deliveredRecords() != null) {
@@ -65,8 +71,10 @@ final class JobHealthLines {
     long millis = sink.waitingMillis();
     if (bytes > 0) {
       parts.add(Words.bytes(bytes) + " waiting, the oldest output for " + Words.millis(millis));
+    } else if (millis > 0) {
+      parts.add("waiting for " + Words.millis(millis));
     } else {
-      parts.add(millis > 0 ? "waiting for " + Words.millis(millis) : "nothing waits");
+      parts.add(uncommitted ? "output waits for its checkpoint" : "nothing waits");
     }
     String error = sink.lastError();
     if (!error.isEmpty() && !hasAlarm) {
@@ -77,6 +85,21 @@ final class JobHealthLines {
         + (store.isEmpty() ? "" : " to " + store)
         + ": "
         + String.join("; ", parts);
+  }
+
+  private static String commits(JobHealth.CommitWait wait) {
+    List<String> parts = new ArrayList<>();
+    if (wait.medianMillis() != null && wait.p99Millis() != null) {
+      parts.add(
+          "median "
+              + Words.millis(wait.medianMillis())
+              + ", 99th percentile "
+              + Words.millis(wait.p99Millis()));
+    }
+    if (wait.oldestMillis() > 0) {
+      parts.add("oldest uncommitted " + Words.millis(wait.oldestMillis()));
+    }
+    return "wait for the commit at " + wait.operator() + ": " + String.join("; ", parts);
   }
 
   private static void counts(List<String> lines, String what, List<JobHealth.Count> counts) {

@@ -7,6 +7,7 @@ import io.cairn.admin.answer.JobInfo;
 import io.cairn.api.JobDefinitionException;
 import io.cairn.cli.CliException;
 import io.cairn.cli.client.AdminOptions;
+import io.cairn.cli.wanted.FileSinkWarning;
 import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.process.ExitCode;
 import java.io.IOException;
@@ -46,6 +47,10 @@ public final class JobLaunch {
   public JobInfo submit(JobSubmission submission) throws InterruptedException {
     Accepted.Job answer = admin.ask(client -> send(client, submission));
     AdminOptions.warn(spec, answer.warnings());
+    AdminOptions.warn(
+        spec,
+        FileSinkWarning.of(
+            submission.jar(), submission.entryClass(), submission.policy().settings()));
     String id = "job-" + answer.jobId();
     JobInfo job = admin.ask(client -> client.job(answer.jobId()).info());
     admin.show(spec, answer, a -> List.of(id + " " + submission.name() + " submitted" + from(job)));

@@ -107,6 +107,14 @@ final class JobSubmitCommand implements Callable<Integer> {
   private @Nullable Long intervalMillis;
 
   @Option(
+      names = "--commit-goal",
+      paramLabel = "MILLIS",
+      description =
+          "Commit 99 %% of the records within this time after reading them."
+              + " The cluster then chooses the interval.")
+  private @Nullable Long commitGoalMillis;
+
+  @Option(
       names = "--pool",
       paramLabel = "POOL",
       converter = PoolName.class,
@@ -196,6 +204,9 @@ final class JobSubmitCommand implements Callable<Integer> {
         intervalMillis == null
             ? JobSubmission.Policy.DEFAULTS
             : JobSubmission.Policy.every(intervalMillis);
+    if (commitGoalMillis != null) {
+      policy = policy.with("commitGoalMillis", commitGoalMillis);
+    }
     return standbyCopies == null ? policy : policy.withStandbyCopies(standbyCopies);
   }
 

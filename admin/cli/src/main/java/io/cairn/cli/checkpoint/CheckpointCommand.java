@@ -50,6 +50,7 @@ public final class CheckpointCommand implements Runnable {
         "",
         "Examples:",
         "  cairn checkpoint list word-count",
+        "  cairn checkpoint list word-count --slowest",
         "  cairn checkpoint list word-count --limit 200 -o json"
       },
       mixinStandardHelpOptions = true)
@@ -64,8 +65,22 @@ public final class CheckpointCommand implements Runnable {
               description = "The maximum number of checkpoints to list (default ${DEFAULT-VALUE}).")
           int limit,
       @Option(names = "--aborted", description = "List only the checkpoints that were aborted.")
-          boolean aborted)
+          boolean aborted,
+      @Option(
+              names = "--slowest",
+              description = "List the slowest checkpoint of each recent period, with its cause.")
+          boolean slowest)
       throws InterruptedException {
+    if (aborted && slowest) {
+      throw new CliException(ExitCode.USAGE, "give either --aborted or --slowest");
+    }
+    if (slowest) {
+      admin.show(
+          spec,
+          admin.askJob(job, client -> client.slowestCheckpoints(limit)),
+          CheckpointLines::slowest);
+      return ExitCode.OK;
+    }
     admin.show(
         spec,
         admin.askJob(

@@ -8,7 +8,6 @@ import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
 import io.cairn.cli.terminal.Words;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +94,23 @@ final class CheckpointLines {
     return lines;
   }
 
+  /** Renders a job's slowest checkpoints, each with its longest step. */
+  static List<String> slowest(CheckpointHistory answer, Look look) {
+    if (answer.checkpoints().isEmpty()) {
+      return List.of("no completed checkpoint is remembered yet");
+    }
+    Table table = new Table("ID", "REQUESTED", "TIME", "LONGEST STEP");
+    for (CheckpointInfo c : answer.checkpoints()) {
+      CheckpointInfo.Step step = c.blamed();
+      table.row(
+          c.id(),
+          look.ago(c.requestedAt()),
+          Words.millis(c.totalMillis()),
+          step == null ? "" : Words.millis(step.millis()) + " for " + step.what());
+    }
+    return table.lines(look);
+  }
+
   /**
    * Renders a checkpoint with its tasks.
    *
@@ -117,7 +133,7 @@ final class CheckpointLines {
             + ", attempt "
             + c.attempt()
             + (c.base() == 0 ? ", full" : ", base " + c.base()));
-    LateBarrier.describe(c).ifPresent(late -> lines.add("late       " + late));
+    PathLines.blame(c).ifPresent(lines::add);
     lines.add("requested  " + look.since(c.requestedAt()));
     lines.add(
         "progress   "
@@ -139,6 +155,7 @@ final class CheckpointLines {
       lines.add("aborted    " + reason + cause(c.cause()));
     }
     lines.add("");
+    lines.addAll(PathLines.steps(c, look));
     lines.addAll(tasks(c, limit, look));
     return lines;
   }
@@ -155,25 +172,13 @@ final class CheckpointLines {
     return task + (cause.who().isEmpty() ? "" : "; by " + cause.who());
   }
 
-  /** Returns the time that a task itself has cost, without the time that it waited for others. */
-  private static long ownMillis(CheckpointInfo.Task row) {
-    return row.barrierDelayMillis() + row.localMillis() + row.uploadMillis();
-  }
-
   private static List<String> tasks(CheckpointInfo checkpoint, int limit, Look look) {
     Map<Integer, CheckpointInfo.Task> rows = new HashMap<>();
     checkpoint.tasks().forEach(row -> rows.put(row.task(), row));
     if (rows.isEmpty()) {
       return List.of("the details of its tasks are no longer kept");
     }
-    List<WatchedTask> slowest =
-        new ArrayList<>(WatchedCheckpoint.none(0).next(checkpoint, 0).tasks());
-    if (rows.values().stream().anyMatch(row -> row.barrierDelayMillis() > 0)) {
-      slowest.sort(
-          Comparator.comparingInt(WatchedTask::step)
-              .thenComparingLong(
-                  task -> -ownMillis(Objects.requireNonNull(rows.get(task.task())))));
-    }
+    List<WatchedTask> slowest = WatchedCheckpoint.none(0).next(checkpoint, 0).tasks();
     int shown = Math.min(look.wide() ? slowest.size() : limit, slowest.size());
     Table table =
         new Table(

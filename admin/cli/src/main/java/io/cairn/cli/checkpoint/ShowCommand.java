@@ -25,9 +25,9 @@ import picocli.CommandLine.Spec;
     description = {
       "Show one checkpoint and its tasks, the slowest first.",
       "",
-      "If barrier alignment took long, the line 'late' names the barrier that the tasks"
-          + " waited for. For an aborted checkpoint, the command shows the reason and the task"
-          + " that caused it."
+      "For a completed checkpoint, the command shows the critical path from the request to"
+          + " the sinks' commits. For any other, it shows what the checkpoint lacks, and the"
+          + " reason of an abort."
     },
     footer = {
       "",

@@ -3,7 +3,6 @@ package io.cairn.cli.checkpoint;
 import io.cairn.admin.Answers;
 import io.cairn.admin.answer.CheckpointInfo;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * when it polls the cluster. Times are measured by this process. An instance is immutable.
  *
  * @param checkpoint the latest response
- * @param tasks the tasks, the slowest first
+ * @param tasks the tasks in the cluster's order, which has the slowest first
  * @param bytesPerSecond the upload rate of all tasks together
  * @param millis the time of the latest response, on a monotonic clock
  */
@@ -62,6 +61,11 @@ record WatchedCheckpoint(
       return phase.equals("ACKED");
     }
 
+    /** Returns how many phases the task has finished. */
+    int step() {
+      return phase.equals(ALIGNING) ? 0 : PHASES.indexOf(phase);
+    }
+
     /**
      * Returns the phase for display. During alignment, the text also says how many input channels
      * are blocked. For example, {@code ALIGNING 3/4} means that three of four are blocked.
@@ -70,10 +74,6 @@ record WatchedCheckpoint(
       return barriers == null
           ? phase
           : phase + " " + barriers.blocked() + "/" + barriers.channels();
-    }
-
-    int step() {
-      return phase.equals(ALIGNING) ? 0 : PHASES.indexOf(phase);
     }
   }
 
@@ -123,11 +123,6 @@ record WatchedCheckpoint(
       rate += task.isDone() ? 0 : task.rate().bytesPerSecond();
       after.add(task);
     }
-    after.sort(
-        Comparator.comparingInt(WatchedTask::step)
-            .thenComparing(Comparator.comparingLong(WatchedTask::tookMillis).reversed())
-            .thenComparing(Comparator.comparingLong(WatchedTask::phaseMillis).reversed())
-            .thenComparingInt(WatchedTask::task));
     return new WatchedCheckpoint(answer, after, rate, now);
   }
 

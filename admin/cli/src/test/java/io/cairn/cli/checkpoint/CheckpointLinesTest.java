@@ -36,32 +36,38 @@ final class CheckpointLinesTest {
         .put("alignMillis", alignMillis);
   }
 
+  private static ObjectNode step(ObjectNode step, String phase, String what, long millis) {
+    return step.put("phase", phase).put("what", what).put("millis", millis);
+  }
+
   @Test
-  void theTaskThatDelayedTheBarrierIsNamedAndListedBeforeTheOneThatWaited() {
-    task("dead-letters", 3_913);
-    task("daily", 3).put("barrierDelayMillis", 3_900);
+  void aCompletedCheckpointShowsItsPathWithSharesOfTheTimeUntilTheCommit() {
+    checkpoint.put("durationMillis", 900);
+    ArrayNode path = checkpoint.putArray("path");
+    step(path.addObject(), "LOG", "the log", 100);
+    checkpoint.set(
+        "blamed",
+        step(path.addObject(), "LOCAL", "the snapshot of daily/0", 800).put("agent", "a1"));
+    step(path.addObject(), "COMMIT", "the commit", 100);
+    task("daily", 3);
+    task("dead-letters", 800);
 
     List<String> lines = CheckpointLines.detail("shop", read(), 1, PIPE);
 
-    assertEquals(
-        "late       daily/0 delayed the barrier by 3900 ms; dead-letters/0 waited for it",
-        lines.get(1));
+    assertEquals("slowest    the snapshot of daily/0, on a1: 800 ms of 1000 ms", lines.get(1));
+    assertTrue(
+        lines.stream().anyMatch(line -> line.matches("the snapshot of daily/0 +800 ms +80 %")),
+        lines.toString());
     assertEquals("daily/0", lines.get(lines.size() - 2).split(" ", -1)[0]);
   }
 
   @Test
-  void duringAlignmentTheEndOfTheChainOfWaitingTasksIsNamed() {
-    task("dead-letters", 0).putObject("aligning").put("awaited", "priced/0");
-    task("priced", 0).putObject("aligning").put("awaited", "rates/0");
-    assertEquals(
-        Optional.of("the barrier from rates/0; priced/0 waits for it"),
-        LateBarrier.describe(read()));
-  }
-
-  @Test
-  void aShortAlignmentNeedsNoExplanation() {
-    task("priced", 99);
-    assertEquals(Optional.empty(), LateBarrier.describe(read()));
+  void anUnfinishedOrAbortedCheckpointSaysWhatItLacks() {
+    step(checkpoint.putObject("blamed"), "LOCAL", "the snapshot of rates/0", 0);
+    checkpoint.put("state", "EXECUTING");
+    assertEquals(Optional.of("waits for  the snapshot of rates/0"), PathLines.blame(read()));
+    checkpoint.put("state", "ABORTED").put("reason", "TIMEOUT");
+    assertEquals(Optional.of("lacked     the snapshot of rates/0"), PathLines.blame(read()));
   }
 
   @Test

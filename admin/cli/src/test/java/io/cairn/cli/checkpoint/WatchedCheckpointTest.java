@@ -38,19 +38,19 @@ final class WatchedCheckpointTest {
   }
 
   @Test
-  void theTaskThatIsLeastFarComesFirst() {
+  void theTasksStayInTheOrderThatTheClusterHasWorkedOut() {
     WatchedCheckpoint progress =
         WatchedCheckpoint.none(0)
             .next(
                 answer(
                     "EXECUTING",
                     5_000,
-                    row(0, "ACKED", 9),
                     row(1, "LOCAL", 0),
-                    row(2, "PENDING", 0)),
+                    row(2, "PENDING", 0),
+                    row(0, "ACKED", 9)),
                 0);
     assertEquals(
-        List.of(2, 1, 0),
+        List.of(1, 2, 0),
         progress.tasks().stream().map(WatchedCheckpoint.WatchedTask::task).toList());
   }
 
@@ -112,7 +112,7 @@ final class WatchedCheckpointTest {
   void aScreenShowsStateCountsAndEachTask() {
     WatchedCheckpoint progress =
         WatchedCheckpoint.none(0)
-            .next(answer("EXECUTING", 12_000, row(0, "ACKED", 2_048), row(1, "PENDING", 0)), 0);
+            .next(answer("EXECUTING", 12_000, row(1, "PENDING", 0), row(0, "ACKED", 2_048)), 0);
     assertEquals(
         """
         words #13 PERIODIC  EXECUTING  requested 1970-01-01T00:00:01Z (12 s ago)

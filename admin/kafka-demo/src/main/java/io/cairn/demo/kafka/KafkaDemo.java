@@ -56,6 +56,9 @@ public final class KafkaDemo implements Callable<Integer> {
    */
   private static final int MORE = 2_000;
 
+  /** A goal that a laptop meets with a broker, a cluster and the demo itself. */
+  private static final long GOAL_MILLIS = 500;
+
   private final long startNanos = System.nanoTime();
 
   @Option(
@@ -118,7 +121,12 @@ public final class KafkaDemo implements Callable<Integer> {
         }
         cluster.start();
         long job = submit(cluster, broker);
-        say("submitted job " + job + ": orders -> add-up -> totals");
+        say(
+            "submitted job "
+                + job
+                + ": orders -> add-up -> totals, to commit within "
+                + GOAL_MILLIS
+                + " ms");
         try (Reader reader = new Reader(broker.address(), PARTITIONS);
             Orders orders = new Orders(broker.address(), reader::arrived)) {
           return run(broker, new Steps(cluster, job, orders, reader));
@@ -138,7 +146,7 @@ public final class KafkaDemo implements Callable<Integer> {
                 Totals.class.getName(),
                 "totals",
                 Map.of("kafka", broker.address()),
-                JobSubmission.Policy.every(1_000))
+                JobSubmission.Policy.DEFAULTS.with("commitGoalMillis", GOAL_MILLIS))
             .submit(cluster.admin().retryingFor(FlightDelaysJob.SUBMISSION_BOUND));
     return sent.jobId();
   }
@@ -148,6 +156,7 @@ public final class KafkaDemo implements Callable<Integer> {
     Orders orders = steps.orders();
     Random random = new Random(seed);
     steps.awaitTotals(MORE + random.nextInt(MORE), "at the start");
+    say(steps.awaitWaits(MORE));
     for (int kill = 0; kill < kills; kill++) {
       String victim = VICTIMS.get(kill % VICTIMS.size());
       String name =
@@ -173,6 +182,10 @@ public final class KafkaDemo implements Callable<Integer> {
           "%s was killed%s; new orders are added up after %.1f s"
               .formatted(victim, name.isEmpty() ? "" : " (" + name + ")", outage));
       steps.awaitTotals(before + MORE + random.nextInt(MORE), "after the kill of " + victim);
+      if (victim.equals("the leader")) {
+        // Agents report every two seconds, so these records include those that met the election.
+        say("across the election, " + steps.awaitWaits(3 * MORE));
+      }
       steps.await(victim + " is back", () -> name.isEmpty() || cluster.ready(name));
     }
     orders.end();

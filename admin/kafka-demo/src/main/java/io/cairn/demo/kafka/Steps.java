@@ -31,6 +31,33 @@ record Steps(LocalCluster cluster, long job, Orders orders, Reader reader) {
     return leader[0];
   }
 
+  /** Waits until the leader knows how long so many records have waited, and says that. */
+  String awaitWaits(long records) throws Exception {
+    String[] line = {""};
+    await(
+        "the leader knows the wait for a commit",
+        () -> {
+          line[0] = waits(records);
+          return !line[0].isEmpty();
+        });
+    return line[0];
+  }
+
+  private String waits(long records) throws InterruptedException {
+    try {
+      return cluster.admin().job(job).progress().health().commits().stream()
+          .filter(wait -> wait.records() >= records)
+          .map(
+              wait ->
+                  "wait for the commit: median %d ms, 99th percentile %d ms"
+                      .formatted(wait.medianMillis(), wait.p99Millis()))
+          .findAny()
+          .orElse("");
+    } catch (AdminException notYet) {
+      return "";
+    }
+  }
+
   private String leader() throws InterruptedException {
     try {
       return cluster.admin().cluster().leaderId();

@@ -38,8 +38,13 @@ import org.jspecify.annotations.Nullable;
  *     already taken
  * @param slowest the task that the checkpoint is waiting for, or waited for longest; absent if
  *     unknown
+ * @param path the critical path of a completed checkpoint, from its request to the commits of its
+ *     sinks; empty if the details are no longer kept
+ * @param blamed the longest step of that path, or the step that the checkpoint lacks; absent if
+ *     unknown
  * @param flink the same values under Flink's field names
- * @param tasks the tasks; empty if the checkpoint is part of a list
+ * @param tasks the tasks, those that the checkpoint lacks or waited for first; empty if the
+ *     checkpoint is part of a list
  */
 public record CheckpointInfo(
     long id,
@@ -63,6 +68,8 @@ public record CheckpointInfo(
     @JsonInclude(NON_NULL) @Nullable String savepoint,
     @JsonInclude(NON_NULL) @Nullable String salvage,
     @JsonInclude(NON_NULL) @Nullable Slowest slowest,
+    List<Step> path,
+    @JsonInclude(NON_NULL) @Nullable Step blamed,
     @JsonUnwrapped FlinkNames flink,
     List<Task> tasks) {
 
@@ -75,6 +82,31 @@ public record CheckpointInfo(
   public boolean hasSucceeded() {
     return hasEnded() && !state.equals("ABORTED") && reason.isEmpty();
   }
+
+  /** Returns the time from the request until the slowest sink had committed. */
+  public long totalMillis() {
+    return durationMillis
+        + path.stream().filter(step -> step.phase().equals("COMMIT")).mapToLong(Step::millis).sum();
+  }
+
+  /**
+   * A step that a checkpoint has had to wait for. The fields about a task are absent unless one
+   * task took the time.
+   *
+   * @param phase LOG, BARRIER, LOCAL, UPLOAD, METADATA or COMMIT
+   * @param what the step in words, with its task
+   * @param millis how long it took, or 0 if it has not ended
+   * @param agent the task's agent; empty if the placement is no longer known
+   */
+  @JsonInclude(NON_NULL)
+  public record Step(
+      String phase,
+      String what,
+      long millis,
+      @Nullable Integer task,
+      @Nullable String operator,
+      @Nullable Integer instance,
+      @Nullable String agent) {}
 
   /**
    * The cause of an abort.
@@ -131,12 +163,12 @@ public record CheckpointInfo(
   public record Aligning(int blockedChannels, int inputChannels, String awaited) {}
 
   /**
-   * The task that a checkpoint is waiting for. For a finished checkpoint, it is the task that took
-   * longest.
+   * The task that a checkpoint is waiting for. For a finished checkpoint, it is the task of the
+   * longest step on the critical path that has one.
    *
    * @param agent the task's agent; empty if the placement is no longer known
-   * @param part the stage that the task is in, or the stage that took longest: BARRIER, ALIGNMENT,
-   *     LOCAL or UPLOAD
+   * @param part the stage that the task is in, or the stage that took longest: BARRIER, LOCAL,
+   *     UPLOAD or COMMIT
    * @param millis how long that stage took, or 0 while it is still running
    */
   public record Slowest(

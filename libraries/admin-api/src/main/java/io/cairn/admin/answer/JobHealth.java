@@ -17,13 +17,33 @@ import org.jspecify.annotations.Nullable;
  * @param futureRecords a count for each source that has read timestamps far ahead of the clock
  * @param badRecords a count for each operator that has skipped records that it could not process,
  *     or has written them as dead letters
+ * @param commits the wait for a commit at each sink, ordered by their ids
  */
 public record JobHealth(
     List<Sink> sinks,
     List<UnreachableInput> unreachableInputs,
     List<Count> lateRecords,
     List<Count> futureRecords,
-    List<Count> badRecords) {
+    List<Count> badRecords,
+    List<CommitWait> commits) {
+
+  /**
+   * How long the records of a sink wait, from being read by a source until their output is
+   * committed. The time that the job's own logic holds a record, as in a window, does not count.
+   *
+   * @param oldestMillis the age of the oldest output that is not committed, or 0 if there is none
+   * @param records the number of records behind the percentiles. They are those of the last minute
+   *     in which the sink has committed any
+   * @param medianMillis absent until the sink has committed a record, like {@code p99Millis}
+   */
+  @JsonInclude(NON_NULL)
+  public record CommitWait(
+      String operator,
+      long oldestMillis,
+      long records,
+      @Nullable Long medianMillis,
+      @Nullable Long p99Millis) {}
+
   /**
    * The combined delivery metrics of all tasks of a sink. Each duration is the maximum over the
    * tasks.

@@ -1,18 +1,10 @@
 // Prepares the alarms for the overview page. They are the alarms that the coordinators raise, and that `cairn status` shows.
 
-const ORDER = ['PENDING', 'STARTED', 'LOCAL', 'ACKED'];
-
-/** Returns the tasks that a checkpoint is waiting for. The task with the least progress comes first. */
-export const waitingFor = (checkpoint) =>
-  (Array.isArray(checkpoint.tasks) ? checkpoint.tasks : [])
-    .filter((row) => row.phase !== 'ACKED')
-    .sort((a, b) => ORDER.indexOf(a.phase) - ORDER.indexOf(b.phase) || a.task - b.task);
-
 /** Returns the link to the page with details of an alarm, or null if there is none. */
 const linkOf = (alarm, jobs) => {
   if (alarm.count !== 1) return null;
   const job = jobs.findLast((one) => one.name === alarm.subject);
-  if (job && /^(job|no-checkpoint|checkpoint|paused|output|input|watermark|future|late|bad|standby|move)/.test(alarm.kind)) return `#/jobs/${job.id}`;
+  if (job && /^(job|no-checkpoint|checkpoint|commit|paused|output|input|watermark|future|late|bad|standby|move)/.test(alarm.kind)) return `#/jobs/${job.id}`;
   return ['no-leader', 'diverged', 'store', 'coordinator', 'churn', 'clock'].includes(alarm.kind) ? '#/members' : null;
 };
 

@@ -6,13 +6,24 @@ import { nameOf } from './names.js';
 
 const known = (value, show) => (value === undefined ? '–' : show(value));
 
+const oldest = (sink) => Math.max(sink.waitingMillis ?? 0, sink.oldestMillis ?? 0);
+
+/** Joins what is known of each sink's store with the wait for its commits. */
+const sinksOf = (health) => {
+  const all = new Map();
+  [...health.sinks, ...(health.commits ?? [])].forEach((part) => all.set(part.operator, { ...all.get(part.operator), ...part }));
+  return [...all.values()];
+};
+
 const sinkColumns = (job) => [
   ['sink', (sink) => nameOf(job, sink.operator)],
   ['store', (sink) => sink.store || '–', 'reason'],
   ['delivered', (sink) => known(sink.deliveredRecords, count), 'number'],
   ['records/s', (sink) => known(sink.deliveredPerSecond, compact), 'number'],
   ['waiting', (sink) => known(sink.waitingBytes, bytes), 'number'],
-  ['oldest', (sink) => (sink.waitingMillis ? duration(sink.waitingMillis) : '–'), 'number'],
+  ['oldest', (sink) => (oldest(sink) ? duration(oldest(sink)) : '–'), 'number'],
+  ['median wait', (sink) => known(sink.medianMillis, duration), 'number'],
+  ['99th percentile', (sink) => known(sink.p99Millis, duration), 'number'],
   ['last error', (sink) => sink.lastError, 'reason'],
 ];
 
@@ -34,6 +45,7 @@ export const troubles = (progress) => (progress?.troubles?.length
 export const delivery = (job, progress) => {
   const health = progress?.health;
   const lines = health ? counts(job, health) : [];
-  if (!health?.sinks.length && lines.length === 0) return '';
-  return html`<section class="card">${health.sinks.length ? table('Delivery since the tasks began', sinkColumns(job), health.sinks, '') : ''}${lines}</section>`;
+  const sinks = health ? sinksOf(health) : [];
+  if (sinks.length === 0 && lines.length === 0) return '';
+  return html`<section class="card">${sinks.length ? table('Delivery since the tasks began', sinkColumns(job), sinks, '') : ''}${lines}</section>`;
 };

@@ -3,7 +3,9 @@ import { html } from '../vendor/lit-html.js';
 import { bytes, duration } from './format.js';
 import { nameOf } from './names.js';
 
-const STAGES = [['waiting', 'waits for the barrier'], ['align', 'alignment'], ['local', 'snapshot'], ['upload', 'upload']];
+const STAGES = [['waiting', 'waits for a barrier'], ['align', 'records before the barrier'], ['local', 'snapshot'], ['upload', 'upload']];
+
+const FIELDS = { waiting: 'alignMillis', align: 'barrierDelayMillis', local: 'localMillis', upload: 'uploadMillis' };
 
 /** Maps the phase of an unfinished task to the stage that the task is in. */
 const DOING = { PENDING: 'waiting', STARTED: 'local', LOCAL: 'upload' };
@@ -12,7 +14,7 @@ const DOING = { PENDING: 'waiting', STARTED: 'local', LOCAL: 'upload' };
  * Returns the time that a task has spent in a stage. For the task's current stage, that includes the time since the stage
  * began.
  */
-const spent = (row, stage) => (row[`${stage}Millis`] ?? 0) + (row.soFar && (row.aligning ? 'align' : DOING[row.phase]) === stage ? row.soFar : 0);
+const spent = (row, stage) => (row[FIELDS[stage]] ?? 0) + (row.soFar && DOING[row.phase] === stage ? row.soFar : 0);
 
 const total = (row) => STAGES.reduce((sum, [stage]) => sum + spent(row, stage), 0);
 

@@ -18,12 +18,13 @@ const pauseOf = ({ every, value, failure }) => {
 };
 
 /**
- * Runs the queries of the current page. A query is an object {path, every, when, merge, optional}:
+ * Runs the queries of the current page. A query is an object {path, every, when, merge, optional, lasts}:
  *   path: the API path, or a function that computes it from the query's previous value
  *   every: the polling interval in milliseconds, or a function that computes it from the value
  *   when(change): returns whether an event of the stream affects the query
  *   merge(value, change): returns the value after an event, or the same value, or ASK
  *   optional: whether the page can be shown without the value; the value is null if the coordinator does not serve the path
+ *   lasts: whether the last value stays on the page when the cluster has forgotten its subject
  */
 export class Live {
   _queries = [];
@@ -117,6 +118,10 @@ export class Live {
       if (turn !== this._turn) return;
       if (failed.status === 401) {
         this._refused();
+        return;
+      }
+      if (failed.status === 404 && query.lasts && before) {
+        Object.assign(query, { merge: null, when: null, loading: false, failure: '' });
         return;
       }
       failure = failed.message;

@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -17,11 +18,18 @@ import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.model.registry.Collector;
+import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.DoubleToLongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -137,6 +145,44 @@ public final class Metrics implements AutoCloseable {
     FunctionCounter.builder("cairn." + name, this, unused -> (double) value.getAsLong())
         .description(what)
         .register(registry);
+  }
+
+  /**
+   * One series of a histogram that is counted elsewhere.
+   *
+   * @param upTo returns how many values are at most the given one
+   */
+  public record Series(Tags tags, DoubleToLongFunction upTo, double sum) {}
+
+  /** Adds the histogram {@code cairn_NAME}. Its series are read for each page. */
+  public void histogram(
+      String name, String what, List<Double> bounds, Supplier<List<Series>> series) {
+    List<Double> all = Stream.concat(bounds.stream(), Stream.of(Double.POSITIVE_INFINITY)).toList();
+    Collector collector =
+        () -> {
+          HistogramSnapshot.Builder histogram =
+              HistogramSnapshot.builder().name("cairn_" + name).help(what);
+          series.get().forEach(one -> histogram.dataPoint(point(one, all)));
+          return histogram.build();
+        };
+    registry.getPrometheusRegistry().register(collector);
+  }
+
+  private static HistogramDataPointSnapshot point(Series series, List<Double> bounds) {
+    ClassicHistogramBuckets.Builder buckets = ClassicHistogramBuckets.builder();
+    long below = 0;
+    for (double bound : bounds) {
+      long upTo = series.upTo().applyAsLong(bound);
+      buckets.bucket(bound, upTo - below);
+      below = upTo;
+    }
+    Labels.Builder labels = Labels.builder();
+    series.tags().forEach(tag -> labels.label(tag.getKey(), VisibleText.of(tag.getValue())));
+    return HistogramDataPointSnapshot.builder()
+        .classicHistogramBuckets(buckets.build())
+        .sum(series.sum())
+        .labels(labels.build())
+        .build();
   }
 
   /** Adds the counters of what this process's log and event history have dropped. */

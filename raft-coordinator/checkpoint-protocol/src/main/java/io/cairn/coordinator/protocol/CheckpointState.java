@@ -195,6 +195,27 @@ public record CheckpointState(
         salvage);
   }
 
+  CheckpointState withContext(Context other) {
+    return new CheckpointState(
+        id,
+        kind,
+        attempt,
+        base,
+        requestedElapsedMillis,
+        requestedWallMillis,
+        taskCount,
+        other,
+        status,
+        endedElapsedMillis,
+        cause,
+        tally,
+        tasks,
+        segments,
+        metadata,
+        savepoint,
+        salvage);
+  }
+
   CheckpointState completed(long nowMillis, MetadataStamp stamp) {
     return withOutcome(CheckpointStatus.COMPLETED, nowMillis, cause, stamp, savepoint, salvage);
   }

@@ -78,6 +78,17 @@ public sealed interface Cleanup extends Command {
     }
   }
 
+  /** Replaces the caller's own data about a checkpoint. No rule of the protocol reads that data. */
+  record Annotate(CheckpointId id, CheckpointState.Context context) implements Cleanup {
+    @Override
+    public StepResult step(JobCheckpoints state, long nowMillis) {
+      CheckpointState known = state.get(id);
+      return known == null
+          ? StepResult.refused(state, Reason.WRONG_STATUS, id)
+          : StepResult.to(state.with(known.withContext(context)));
+    }
+  }
+
   /** Drops the rows of the tasks from a checkpoint that has ended, to save memory. */
   record DropRows(CheckpointId id) implements Cleanup {
     @Override

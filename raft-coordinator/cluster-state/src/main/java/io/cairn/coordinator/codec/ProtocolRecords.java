@@ -21,6 +21,7 @@ import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.protocol.value.InlineBytes;
 import io.cairn.coordinator.state.member.CounterFloors;
+import io.cairn.coordinator.state.model.LastSteps;
 import io.cairn.coordinator.state.model.RequestContext;
 import io.cairn.coordinator.state.setting.JobSettings;
 import io.cairn.coordinator.state.value.Field;
@@ -80,7 +81,8 @@ final class ProtocolRecords {
       @Field({24, 25, 26}) @Nullable SavepointInfo savepoint,
       @Field(27) String salvage,
       @Field(value = 46, level = RuleLevel.NAME_HISTORY) @Nullable JobSettings settings,
-      @Field(value = 48, level = RuleLevel.NEWER_SAVEPOINTS) boolean servesRestarts) {
+      @Field(value = 48, level = RuleLevel.NEWER_SAVEPOINTS) boolean servesRestarts,
+      @Field(value = 50, level = SinceLevel.CRITICAL_PATHS, sparse = true) LastSteps lastSteps) {
     static Checkpoint of(CheckpointState of) {
       RequestContext context = RequestContext.of(of);
       return new Checkpoint(
@@ -102,7 +104,8 @@ final class ProtocolRecords {
           of.savepoint(),
           of.salvage(),
           context.settings(),
-          context.servesRestarts());
+          context.servesRestarts(),
+          context.lastSteps());
     }
 
     CheckpointState read() {
@@ -118,7 +121,7 @@ final class ProtocolRecords {
           requestedElapsedMillis,
           requestedWallMillis,
           taskCount,
-          new RequestContext(floors, settings, servesRestarts),
+          new RequestContext(floors, settings, servesRestarts, lastSteps),
           status,
           endedElapsedMillis,
           cause,
@@ -150,7 +153,7 @@ final class ProtocolRecords {
       @Field(15) int local,
       @Field(16) int acks,
       @Field(18) long stateBytes,
-      @Field({40, 41, 42, 17, 43, 44, 45, 47}) SnapshotStats stats) {
+      @Field({40, 41, 42, 17, 43, 44, 45, 47, 49}) SnapshotStats stats) {
     static Tally of(CheckpointTally of) {
       return new Tally(of.reported(), of.local(), of.acks(), of.stateBytes(), of.stats());
     }
@@ -222,7 +225,8 @@ final class ProtocolRecords {
       @Field(value = 5, level = 4) long overtakenBytes,
       @Field(value = 6, level = 5, ignorable = true) long costMicros,
       @Field(value = 7, level = 11, ignorable = true) long barrierMillis,
-      @Field(value = 8, level = SinceLevel.COUNTED_REPLICAS) long underReplicatedFiles) {
+      @Field(value = 8, level = SinceLevel.COUNTED_REPLICAS) long underReplicatedFiles,
+      @Field(value = 9, level = SinceLevel.CRITICAL_PATHS) long heldMillis) {
     static Stats of(SnapshotStats of) {
       return new Stats(
           of.alignMillis(),
@@ -232,7 +236,8 @@ final class ProtocolRecords {
           of.overtakenBytes(),
           of.costMicros(),
           of.barrierMillis(),
-          of.underReplicatedFiles());
+          of.underReplicatedFiles(),
+          of.heldMillis());
     }
 
     SnapshotStats read() {
@@ -244,7 +249,8 @@ final class ProtocolRecords {
           overtakenBytes,
           costMicros,
           barrierMillis,
-          underReplicatedFiles);
+          underReplicatedFiles,
+          heldMillis);
     }
   }
 }

@@ -19,12 +19,14 @@ import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.state.event.OldLogEvent;
 import io.cairn.coordinator.state.member.CounterFloors;
+import io.cairn.coordinator.state.model.CheckpointTimings;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Placement;
 import io.cairn.coordinator.state.model.RestoreWish;
 import io.cairn.coordinator.state.model.UnfencedJobs;
+import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Incarnation;
 import io.cairn.coordinator.state.value.JobId;
@@ -35,6 +37,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +45,7 @@ import org.junit.jupiter.api.Test;
 class Level16FormatTest {
   private static final String GOLDEN = "log-level-16.txt";
   private static final JobId JOB = new JobId(1);
+  private static final JobId TIMED = new JobId(2);
   private static final AgentId AGENT = new AgentId("a1");
   private static final UnfencedJobs UNFENCED = new UnfencedJobs(List.of("job"), 30_000);
 
@@ -52,7 +56,7 @@ class Level16FormatTest {
     List<Event> events = new ArrayList<>();
     events.add(new MemberEvent.Bootstrap("cluster-1"));
     events.add(new MemberEvent.FormatRaised(16));
-    events.add(Samples.register("a1", "n1", 8));
+    events.add(Samples.register("a1", "n1", 16));
     events.add(new JobEvent.SubmitJob("job", spec, RestoreWish.continuing(List.of())));
     events.add(Samples.start(1, 0, 0, tasks, new Placement(AGENT, new Incarnation(1))));
     List<Ack> acks = new ArrayList<>();
@@ -67,7 +71,8 @@ class Level16FormatTest {
     events.add(new AgentEvent.UnfencedSinksSeen(AGENT, new Incarnation(1), UNFENCED));
     events.add(Samples.savepoint(1, "s", "r"));
     events.add(new CheckpointEvent.AckRun(JOB, new Attempt(1), new CheckpointId(1), acks));
-    events.add(new CheckpointEvent.MetadataDurable(JOB, new CheckpointId(1), 100, 1, true));
+    events.add(new CheckpointEvent.MetadataDurable(JOB, new CheckpointId(1), 100, 1, true, 3));
+    events.addAll(timedCheckpoint(spec));
     events.add(Samples.status(1, 1, 0, TaskPhase.FAILED, 0));
     var run = new CheckpointEvent.AckRun(JOB, new Attempt(1), new CheckpointId(1), acks);
     events.add(
@@ -83,6 +88,31 @@ class Level16FormatTest {
                     new CounterFloors(1, 1),
                     new MetadataStamp(100, 1),
                     true))));
+    return events;
+  }
+
+  /** A second job has a commit goal, and completes a checkpoint whose steps are timed. */
+  private static List<Event> timedCheckpoint(JobSpec like) {
+    JobSpec spec =
+        Samples.pipeline("timed", 2)
+            .withPolicy(like.policy().with(Setting.COMMIT_GOAL_MILLIS, 200));
+    int tasks = spec.graph().taskCount();
+    List<Event> events = new ArrayList<>();
+    events.add(new JobEvent.SubmitJob("timed", spec, null));
+    events.add(Samples.start(2, 0, 0, tasks, new Placement(AGENT, new Incarnation(1))));
+    List<Ack> acks = new ArrayList<>();
+    for (int task = 0; task < tasks; task++) {
+      events.add(Samples.status(2, 1, task, TaskPhase.RUNNING, 0));
+      SnapshotStats stats = SnapshotStats.of(0, 4, 5, 0, 0, 0, task, 0, 1);
+      acks.add(new Ack(task, Samples.handle(List.of(Samples.segment(1, 1, "a1-0"))), stats));
+    }
+    CheckpointId first = new CheckpointId(1);
+    events.add(
+        new CheckpointEvent.CheckpointRequest(
+            TIMED, CheckpointKind.PERIODIC, "", false, "", "", 120));
+    events.add(new CheckpointEvent.AckRun(TIMED, new Attempt(1), first, acks));
+    events.add(new CheckpointEvent.MetadataDurable(TIMED, first, 100, 1, false, 3));
+    events.add(new CheckpointEvent.SinkCommitted(TIMED, new Attempt(1), tasks - 1, first, 7));
     return events;
   }
 
@@ -117,5 +147,8 @@ class Level16FormatTest {
     assertTrue(job.savepoints().beginsName());
     assertTrue(job.existing(job.newestCompleted()).lacksReplicas());
     assertTrue(MetadataCodec.decode(metadata()).servesRestarts());
+    CheckpointTimings timings = state.existing(TIMED).timings();
+    assertEquals(OptionalLong.of(120), timings.intervalFor(200));
+    assertEquals(7, timings.slowest().get(0).totalMillis());
   }
 }

@@ -21,6 +21,7 @@ import io.cairn.coordinator.state.event.TimelineEvent;
 import io.cairn.coordinator.state.member.MemberDirectory;
 import io.cairn.coordinator.state.model.CheckpointDigest;
 import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.PathStep;
 import io.cairn.coordinator.state.model.Timeline;
 import io.cairn.coordinator.state.model.TimelineEntry;
 import io.cairn.coordinator.state.value.JobId;
@@ -66,9 +67,14 @@ class TimelineFormatTest {
 
   /** An entry whose numbers are as long as they can be. */
   static TimelineEntry largest() {
+    return largest(false);
+  }
+
+  private static TimelineEntry largest(boolean ofLevel16) {
     long most = Long.MAX_VALUE;
+    long later = ofLevel16 ? most : 0;
     int many = Integer.MAX_VALUE;
-    SnapshotStats stats = SnapshotStats.of(most, most, most, most, most, most, most);
+    SnapshotStats stats = SnapshotStats.of(most, most, most, most, most, most, most, later, later);
     String text = "é".repeat(200);
     var task =
         new CheckpointDigest.NotableTask(many, text, many, text, "PENDING", most, stats, most);
@@ -86,7 +92,10 @@ class TimelineFormatTest {
             most,
             stats,
             new AbortCause(AbortReason.TIMEOUT, text, many, text),
-            List.of(task));
+            List.of(task),
+            ofLevel16
+                ? List.of(new PathStep(PathStep.Phase.COMMIT, most, many, text, many, text))
+                : List.of());
     return new TimelineEntry(
         most,
         most,
@@ -117,7 +126,7 @@ class TimelineFormatTest {
   void aFullTimelineAddsAtMostFourMebibytesToASnapshot() throws IOException {
     ClusterState empty =
         ClusterState.empty().withMembers(MemberDirectory.EMPTY.withFormat(RuleLevel.TIMELINE));
-    for (TimelineEntry entry : List.of(largest(), largest().withCheckpoint(null))) {
+    for (TimelineEntry entry : List.of(largest(), largest(true), largest().withCheckpoint(null))) {
       Timeline timeline = Timeline.EMPTY;
       for (int i = 0; i < 2_500; i++) {
         timeline = timeline.record(entry.withJob("job" + i));

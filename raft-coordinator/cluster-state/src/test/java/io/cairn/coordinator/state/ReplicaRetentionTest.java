@@ -29,7 +29,7 @@ class ReplicaRetentionTest {
                 id,
                 Samples.handle(List.of(Samples.segment(checkpoint, 1, "a1-0"))),
                 thinSegment ? SnapshotStats.LACKING_FILE : SnapshotStats.NONE))
-        .then(new CheckpointEvent.MetadataDurable(JOB, id, 100, 1, thinMetadata));
+        .then(new CheckpointEvent.MetadataDurable(JOB, id, 100, 1, thinMetadata, 0));
   }
 
   private List<Long> retained() {

@@ -149,7 +149,8 @@ public final class CheckCommands {
     }
     JobId id = new JobId(step.next().lastJob());
     JobSpec spec = wanted.spec();
-    List<String> warnings = wanted.warnings(state, step.next().existing(id));
+    JobState started = step.next().existing(id);
+    List<String> warnings = starts.withBill(wanted.warnings(state, started), started);
     return askAgent(
             spec,
             () ->

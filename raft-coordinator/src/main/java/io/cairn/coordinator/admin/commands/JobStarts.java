@@ -75,6 +75,7 @@ public final class JobStarts {
       if (wish != null) {
         warnings.addAll(about.aboutSettings(named));
       }
+
       return warnings;
     }
   }
@@ -193,8 +194,17 @@ public final class JobStarts {
               return Reply.ok(
                   new Accepted.Job(
                       id.value(),
-                      started == null ? List.of() : warnings.apply(without(before, id), started)));
+                      started == null
+                          ? List.of()
+                          : withBill(warnings.apply(without(before, id), started), started)));
             });
+  }
+
+  /** Adds the warning of what a new job's checkpoints cost, if that is much. */
+  List<String> withBill(List<String> warnings, JobState started) {
+    List<String> all = new ArrayList<>(warnings);
+    StoreBill.warning(store, started.policy()).ifPresent(all::add);
+    return all;
   }
 
   /** A repeated request meets the job that it has created, which must not count as history. */

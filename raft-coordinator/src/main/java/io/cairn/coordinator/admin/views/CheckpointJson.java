@@ -12,14 +12,17 @@ import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.model.AttemptState;
-import io.cairn.coordinator.state.model.BarrierDelays;
+import io.cairn.coordinator.state.model.BarrierFlow;
+import io.cairn.coordinator.state.model.CheckpointDigest;
 import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.CriticalPath;
 import io.cairn.coordinator.state.model.JobScale;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobVersions;
 import io.cairn.coordinator.state.model.Placement;
 import io.cairn.coordinator.state.value.JobId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +66,18 @@ final class CheckpointJson {
     }
     return new CheckpointHistory(
         JobJson.counts(job), CheckpointSummary.of(job), new EmbeddedList<>(rows));
+  }
+
+  /** Returns the slowest checkpoint of each recent period, the slowest of all first. */
+  static CheckpointHistory slowest(JobState job, int limit) {
+    return new CheckpointHistory(
+        JobJson.counts(job),
+        CheckpointSummary.of(job),
+        job.timings().slowest().stream()
+            .sorted(Comparator.comparingLong(CheckpointDigest::totalMillis).reversed())
+            .limit(limit)
+            .map(digest -> DigestJson.row(job, digest))
+            .toList());
   }
 
   /**
@@ -130,6 +145,10 @@ final class CheckpointJson {
         checkpoint.tally().stats().uploadedBytes()
             + (unfinished ? underWay(inputs.job(), checkpoint, live) : 0);
     SnapshotStats slowest = checkpoint.tally().stats();
+    JobGraph graph = inputs.graph();
+    CriticalPath critical = new CriticalPath(graph, checkpoint, inputs::agentOf);
+    PathJson path =
+        PathJson.of(critical.steps(), critical.awaited(), text -> ShownNames.in(graph, text));
     return new CheckpointInfo(
         checkpoint.id().value(),
         checkpoint.kind().name(),
@@ -151,7 +170,9 @@ final class CheckpointJson {
         checkpoint.cause() == null ? null : cause(inputs.graph(), checkpoint.cause()),
         checkpoint.savepoint() == null ? null : checkpoint.savepoint().name(),
         checkpoint.salvage().isEmpty() ? null : checkpoint.salvage(),
-        SlowestJson.of(inputs),
+        path.slowest(),
+        path.steps(),
+        path.blamed(),
         FlinkNames.of(checkpoint, durationMillis, uploadedBytes, reason(inputs)),
         // In a list of checkpoints, the field has the number of tasks instead of the tasks.
         inputs.detailed() ? rows(inputs, live) : new EmbeddedList<>(checkpoint.taskCount()));
@@ -181,17 +202,13 @@ final class CheckpointJson {
   private static List<CheckpointInfo.Task> rows(Inputs inputs, LiveProgress live) {
     JobGraph graph = inputs.graph();
     CheckpointState checkpoint = inputs.checkpoint();
-    BarrierDelays delays = new BarrierDelays(graph, checkpoint);
-    List<CheckpointInfo.Task> rows = new ArrayList<>();
-    for (int task = 0; task < checkpoint.taskCount(); task++) {
-      TaskProgress progress = checkpoint.tasks().get(task);
-      if (progress != null || checkpoint.status().isUnfinished()) {
-        rows.add(row(inputs, graph, task, progress, live, delays));
-        // Otherwise the task never reported, or its details have been dropped from the checkpoint
-        // history.
-      }
+    if (checkpoint.tasks().size() < checkpoint.acks()) {
+      return List.of(); // The history has dropped the rows.
     }
-    return rows;
+    BarrierFlow flow = new BarrierFlow(graph, checkpoint);
+    return flow.slowestFirst().stream()
+        .map(task -> row(inputs, graph, task, checkpoint.tasks().get(task), live, flow))
+        .toList();
   }
 
   private static CheckpointInfo.Task row(
@@ -200,7 +217,7 @@ final class CheckpointJson {
       int task,
       @Nullable TaskProgress progress,
       LiveProgress live,
-      BarrierDelays delays) {
+      BarrierFlow flow) {
     JobId job = inputs.job();
     CheckpointState checkpoint = inputs.checkpoint();
     boolean acked = progress != null && progress.isAcked();
@@ -212,7 +229,7 @@ final class CheckpointJson {
         inputs.agentOf(task),
         progress == null ? "PENDING" : progress.phase().name(),
         since(checkpoint, progress),
-        delays.millis(task),
+        flow.delayMillis(task),
         stats.alignMillis(),
         stats.localMillis(),
         stats.uploadMillis(),

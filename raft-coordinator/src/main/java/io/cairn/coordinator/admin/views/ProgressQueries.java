@@ -13,6 +13,7 @@ import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.placement.CopyBoard;
 import io.cairn.coordinator.metrics.HealthMeters;
+import io.cairn.coordinator.progress.CommitWaits;
 import io.cairn.coordinator.progress.JobProgress;
 import io.cairn.coordinator.progress.ReportedProgress;
 import io.cairn.coordinator.progress.TaskPace;
@@ -52,6 +53,7 @@ public final class ProgressQueries implements HealthMeters.Reports {
 
   private final ReplicatedState replica;
   private final ReportedProgress live;
+  private final CommitWaits waits;
   private final CopyBoard board;
   private final LeaderRoute route;
   private final LongSupplier nanoClock;
@@ -64,6 +66,7 @@ public final class ProgressQueries implements HealthMeters.Reports {
       ReplicatedState replica, LiveProgress live, LeaderRoute route, LongSupplier nanoClock) {
     this.replica = replica;
     this.live = live.tasks();
+    this.waits = live.waits();
     this.board = live.copies();
     this.route = route;
     this.nanoClock = nanoClock;
@@ -101,7 +104,7 @@ public final class ProgressQueries implements HealthMeters.Reports {
     SortedMap<Integer, TaskPace> tasks = live.of(job.id());
     // Drop the reports of tasks that no longer exist after a rescale.
     tasks.keySet().removeIf(task -> !graph.hasTask(task));
-    return new JobProgress(graph, tasks);
+    return new JobProgress(graph, tasks, waits.of(job.id()));
   }
 
   /**

@@ -26,6 +26,7 @@ import io.cairn.coordinator.protocol.CheckpointStatus;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.state.graph.OperatorNode;
+import io.cairn.coordinator.state.model.CheckpointDigest;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Placement;
@@ -259,14 +260,17 @@ public final class Reads {
   public CompletableFuture<Reply> checkpoints(Call call) {
     int limit = limit(call);
     String only = call.query().get("only");
-    if (only != null && !only.equals("aborted")) {
-      throw Body.wrong("only", "should be 'aborted' or absent, but is '" + only + "'");
+    if (only != null && !only.equals("aborted") && !only.equals("slowest")) {
+      throw Body.wrong("only", "should be 'aborted', 'slowest' or absent, but is '" + only + "'");
     }
     return read(
         call,
         state -> {
           JobState job = JobLookup.asked(state, call);
-          return Reply.ok(CheckpointJson.history(state, job, live, kept, limit, only != null));
+          return Reply.ok(
+              "slowest".equals(only)
+                  ? CheckpointJson.slowest(job, limit)
+                  : CheckpointJson.history(state, job, live, kept, limit, only != null));
         });
   }
 
@@ -294,6 +298,10 @@ public final class Reads {
   private Reply checkpoint(ClusterState state, Call call, long id) {
     JobState job = JobLookup.asked(state, call);
     CheckpointState checkpoint = job.checkpoint(new CheckpointId(id));
+    Optional<CheckpointDigest> slow = job.timings().digestOf(new CheckpointId(id));
+    if (slow.isPresent() && (checkpoint == null || checkpoint.acks() > checkpoint.tasks().size())) {
+      return Reply.ok(DigestJson.of(job, slow.get()));
+    }
     if (checkpoint == null) {
       throw ProblemException.of(
           404, "no-such-checkpoint", job.id() + " has no checkpoint " + id + " (any more)");

@@ -4,10 +4,6 @@ import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.admin.answer.TimelineInfo;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.progress.ShownNames;
-import io.cairn.coordinator.protocol.AbortCause;
-import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
-import io.cairn.coordinator.state.model.AbortTexts;
 import io.cairn.coordinator.state.model.CheckpointDigest;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
@@ -127,78 +123,7 @@ final class TimelineJson {
             entry ->
                 Stream.ofNullable(entry.checkpoint())
                     .filter(digest -> digest.id().value() == id)
-                    .map(digest -> explained(digest, names(state, entry))))
+                    .map(digest -> DigestJson.of(digest, names(state, entry))))
         .findFirst();
-  }
-
-  private static CheckpointInfo explained(CheckpointDigest digest, UnaryOperator<String> names) {
-    SnapshotStats stats = digest.stats();
-    AbortCause cause = digest.cause();
-    CheckpointState summary = digest.summary();
-    String reason = cause == null ? "" : names.apply(AbortTexts.of(cause));
-    return new CheckpointInfo(
-        digest.id().value(),
-        digest.kind().name(),
-        summary.shownStatus().name(),
-        digest.attempt().value(),
-        digest.base().value(),
-        digest.requestedWallMillis(),
-        digest.durationMillis(),
-        digest.acks(),
-        digest.local(),
-        digest.taskCount(),
-        stats.uploadedBytes(),
-        digest.stateBytes(),
-        stats.alignMillis(),
-        stats.localMillis(),
-        stats.uploadMillis(),
-        stats.overtakenBytes(),
-        reason,
-        cause == null ? null : cause(digest, cause, names.apply(cause.detail())),
-        null,
-        null,
-        null,
-        FlinkNames.of(summary, digest.durationMillis(), stats.uploadedBytes(), reason),
-        tasks(digest));
-  }
-
-  private static CheckpointInfo.Cause cause(
-      CheckpointDigest digest, AbortCause cause, String detail) {
-    return digest.tasks().stream()
-        .filter(task -> task.task() == cause.task())
-        .findFirst()
-        .map(
-            task ->
-                new CheckpointInfo.Cause(
-                    cause.reason().name(),
-                    detail,
-                    task.task(),
-                    task.operator(),
-                    task.instance(),
-                    cause.who()))
-        .orElse(
-            new CheckpointInfo.Cause(cause.reason().name(), detail, null, null, null, cause.who()));
-  }
-
-  private static List<CheckpointInfo.Task> tasks(CheckpointDigest digest) {
-    return digest.tasks().stream()
-        .map(
-            task ->
-                new CheckpointInfo.Task(
-                    task.task(),
-                    task.operator(),
-                    task.instance(),
-                    task.agent(),
-                    task.phase(),
-                    null,
-                    task.barrierDelayMillis(),
-                    task.stats().alignMillis(),
-                    task.stats().localMillis(),
-                    task.stats().uploadMillis(),
-                    task.stats().uploadedBytes(),
-                    task.stateBytes(),
-                    null,
-                    ""))
-        .toList();
   }
 }

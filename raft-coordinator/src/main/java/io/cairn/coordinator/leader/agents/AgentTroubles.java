@@ -51,4 +51,11 @@ public interface AgentTroubles {
   default SortedMap<Integer, TaskPace> tasksOf(JobId job) {
     return Collections.emptySortedMap();
   }
+
+  /**
+   * Returns the interval that the measured waits call for under a commit goal, or 0 without any.
+   */
+  default long commitIntervalMillis(JobId job, long goalMillis) {
+    return 0;
+  }
 }

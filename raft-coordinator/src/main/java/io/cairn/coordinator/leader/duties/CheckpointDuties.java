@@ -15,10 +15,12 @@ import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.CheckpointStatus;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.model.CriticalPath;
 import io.cairn.coordinator.state.model.JobChange;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.Pace;
+import io.cairn.coordinator.state.model.PathStep;
 import io.cairn.coordinator.state.model.PendingStop;
 import io.cairn.coordinator.state.setting.CheckpointSchedule;
 import io.cairn.coordinator.state.setting.JobSettings;
@@ -74,7 +76,7 @@ public final class CheckpointDuties {
         open.id(),
         committing ? AbortReason.METADATA_FAILED : AbortReason.TIMEOUT,
         failure == null ? detail(plan, job, open) : failure.why(),
-        committing ? AbortCause.NO_TASK : firstMissing(open),
+        committing ? AbortCause.NO_TASK : firstMissing(job, open),
         "",
         "",
         failure != null || !storeTrouble(plan, job, open).isEmpty());
@@ -87,7 +89,7 @@ public final class CheckpointDuties {
   private static void endSalvage(Plan.Builder plan, JobState job, CheckpointState open) {
     String why = SalvageDuties.whyToGiveUp(plan, job, open);
     if (why != null) {
-      int missing = firstMissing(open);
+      int missing = firstMissing(job, open);
       String detail =
           open.salvage()
               + "; "
@@ -132,14 +134,9 @@ public final class CheckpointDuties {
     return own.isEmpty() ? "" : "the leader cannot use the blob store: " + own;
   }
 
-  /** Returns the lowest-numbered task that has not acknowledged the checkpoint. */
-  private static int firstMissing(CheckpointState open) {
-    for (int task = 0; task < open.taskCount(); task++) {
-      if (!open.isAcked(task)) {
-        return task;
-      }
-    }
-    return AbortCause.NO_TASK;
+  /** Returns the task that the checkpoint waits for, and that does not itself wait for another. */
+  private static int firstMissing(JobState job, CheckpointState open) {
+    return CriticalPath.of(job, open).awaited().map(PathStep::task).orElse(AbortCause.NO_TASK);
   }
 
   /** Requests the checkpoint that is due, if any. The cut of a pending change comes first. */
@@ -166,10 +163,12 @@ public final class CheckpointDuties {
 
   static void request(Plan.Builder plan, JobState job, CheckpointKind kind, long dueMillis) {
     if (plan.isDue(dueMillis)) {
+      long goal = job.policy().get(Setting.COMMIT_GOAL_MILLIS);
+      long interval = goal == 0 ? 0 : plan.view().troubles().commitIntervalMillis(job.id(), goal);
       plan.offer(
           new Action.Propose(
               ActionKey.of(ActionKey.Kind.REQUEST, job.id()),
-              new CheckpointEvent.CheckpointRequest(job.id(), kind, "")));
+              new CheckpointEvent.CheckpointRequest(job.id(), kind, "", false, "", "", interval)));
     }
   }
 

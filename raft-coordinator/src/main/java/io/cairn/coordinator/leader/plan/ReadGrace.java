@@ -8,7 +8,6 @@ import io.cairn.coordinator.state.model.History;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.setting.CheckpointSchedule;
-import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.JobId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,10 +34,9 @@ public record ReadGrace(long endElapsedMillis, CheckpointId upTo, SegmentSet seg
   static Map<JobId, ReadGrace> renewed(Map<JobId, ReadGrace> last, LeaderView view) {
     List<JobState> fast = new ArrayList<>();
     for (JobState job : view.state().jobs().values()) {
-      long interval = job.policy().get(Setting.INTERVAL_MILLIS);
+      long interval = job.policy().nominalIntervalMillis();
       if (job.status() == JobStatus.RUNNING
           && job.schedule().mode() == CheckpointSchedule.Mode.ON
-          && !job.policy().hasGoal()
           && interval <= LONGEST_INTERVAL_MILLIS) {
         fast.add(job);
       }

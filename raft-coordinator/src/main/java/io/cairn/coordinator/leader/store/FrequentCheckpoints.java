@@ -24,9 +24,8 @@ public final class FrequentCheckpoints {
     JobSettings policy = job.policy();
     return formatLevel >= SinceLevel.OPEN_FILES
         && checkpoint.kind() == CheckpointKind.PERIODIC
-        && !policy.hasGoal()
         && policy.concurrency() == 1
-        && policy.get(Setting.INTERVAL_MILLIS) <= MAX_INTERVAL_MILLIS
+        && policy.nominalIntervalMillis() <= MAX_INTERVAL_MILLIS
         && policy.get(Setting.MIN_PAUSE_MILLIS) <= MAX_INTERVAL_MILLIS;
   }
 }

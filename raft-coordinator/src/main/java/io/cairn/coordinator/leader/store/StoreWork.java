@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -112,6 +113,7 @@ public final class StoreWork implements AutoCloseable {
       CheckpointId checkpoint,
       BooleanSupplier leads,
       @Nullable JobJournal journal) {
+    long begun = System.nanoTime();
     return Futures.call(
         threads.deciding(),
         () -> {
@@ -137,7 +139,8 @@ public final class StoreWork implements AutoCloseable {
               checkpoint,
               stamp.length(),
               stamp.crc32c(),
-              lacksReplicas && state.hasLevel(SinceLevel.COUNTED_REPLICAS));
+              lacksReplicas && state.hasLevel(SinceLevel.COUNTED_REPLICAS),
+              TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
         });
   }
 

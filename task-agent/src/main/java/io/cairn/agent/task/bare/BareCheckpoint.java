@@ -44,6 +44,7 @@ final class BareCheckpoint {
     if (!sent) {
       sent = true;
       task.health().run();
+      task.snapshots().forwarding();
       task.outputs().mark(checkpointId, Elements.typeOf(kind));
     }
   }

@@ -135,6 +135,11 @@ public final class BareMachine implements Machine {
     /** Reports that a sink has done all that this checkpoint requires. */
     void committed(long checkpointId);
 
+    /**
+     * Notes that any sinks inside a task with outputs have committed. No coordinator waits for it.
+     */
+    void committedInside(long checkpointId);
+
     /** Reports that a source gives a checkpoint up. */
     void declined(long checkpointId, String reason);
 
@@ -256,6 +261,8 @@ public final class BareMachine implements Machine {
           chain.blame().check(identity.task());
           if (completed > 0 && outputs.isEmpty()) {
             host.committed(completed);
+          } else if (completed > 0) {
+            host.committedInside(completed);
           }
           if (control.draining() && !draining && isSource()) {
             draining = true;

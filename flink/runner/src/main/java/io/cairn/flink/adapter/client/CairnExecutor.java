@@ -7,6 +7,7 @@ import io.cairn.flink.adapter.plan.ChildFirst;
 import io.cairn.flink.adapter.plan.Consequences;
 import io.cairn.flink.adapter.plan.ExactRestore;
 import io.cairn.flink.adapter.plan.FormerChains;
+import io.cairn.flink.adapter.plan.FrequentCommits;
 import io.cairn.flink.adapter.plan.Plan;
 import io.cairn.flink.adapter.plan.PlanFile;
 import io.cairn.flink.adapter.plan.Planner;
@@ -91,6 +92,7 @@ public final class CairnExecutor implements PipelineExecutor {
     Configuration all = new Configuration(settings);
     all.addAll(graph.getJobConfiguration());
     Consequences.of(submission.ignoredSettings(), all).forEach(cluster::warn);
+    FrequentCommits.warnings(graph, submission.policy()).forEach(cluster::warn);
     if (!collects) {
       plan.reasonAgainstCheckpoints()
           .map(why -> withoutCheckpoints(plan, why))

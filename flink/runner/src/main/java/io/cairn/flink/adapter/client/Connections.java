@@ -51,6 +51,7 @@ final class Connections {
               if (key.startsWith(PREFIX)
                   && !key.equals(HOME)
                   && !key.equals(FlinkSettings.FLINK_DEFAULTS)
+                  && !key.equals(FlinkSettings.COMMIT_GOAL.key())
                   && !key.equals(KeyedBackends.OBJECTS.key())) {
                 options.add("--" + key.substring(PREFIX.length()) + "=" + value);
               }

@@ -37,6 +37,12 @@ public final class FlinkSettings {
    */
   public static final String FLINK_DEFAULTS = "cairn.flink-defaults";
 
+  /**
+   * The setting for Cairn's {@code commitGoalMillis}. It enables checkpoints, as an interval does.
+   */
+  public static final ConfigOption<Duration> COMMIT_GOAL =
+      ConfigOptions.key("cairn.commit-goal").durationType().noDefaultValue();
+
   /** Cairn's checkpoint interval for a job that sets none. */
   private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(10);
 
@@ -124,7 +130,9 @@ public final class FlinkSettings {
         .ifPresent(count -> set("maxConcurrent", Math.min(count, MAX_CONCURRENT)));
     use(CheckpointingOptions.TOLERABLE_FAILURE_NUMBER)
         .ifPresent(count -> set("tolerableFailures", count));
-    return interval.isPresent();
+    Optional<Duration> goal = use(COMMIT_GOAL).filter(time -> !time.isZero());
+    goal.ifPresent(time -> set("commitGoalMillis", time.toMillis()));
+    return interval.isPresent() || goal.isPresent();
   }
 
   /**
@@ -133,7 +141,9 @@ public final class FlinkSettings {
    * output, whereas a restart writes it again. A fifth of the time is left for the commit.
    */
   void restartWithin(long transactionMillis) {
-    long interval = policy.getOrDefault("intervalMillis", DEFAULT_INTERVAL.toMillis());
+    long interval =
+        policy.getOrDefault(
+            "commitGoalMillis", policy.getOrDefault("intervalMillis", DEFAULT_INTERVAL.toMillis()));
     long pause = Math.max(interval, policy.getOrDefault("minPauseMillis", 0L));
     long usable = transactionMillis * 4 / 5;
     long timeout = policy.getOrDefault("timeoutMillis", DEFAULT_TIMEOUT.toMillis());
@@ -260,6 +270,9 @@ public final class FlinkSettings {
       if (defaults.kind() == Kind.LAST) {
         seen.setString(Plan.ONLY_LAST_CHECKPOINT, "true");
       }
+    }
+    if (policy.containsKey("commitGoalMillis")) {
+      seen.set(CheckpointingOptions.CHECKPOINTING_INTERVAL, given.get(COMMIT_GOAL));
     }
     if (defaults.kind() == Kind.NONE_FOR_OVERWRITE) {
       seen.setString(Plan.OVERWRITES, "true");

@@ -72,6 +72,18 @@ final class Sinks {
         .anyMatch(part -> isA(KAFKA, part) && !writesAtOnce((Serializable) part));
   }
 
+  /**
+   * Returns whether a node is a sink for Kafka that uses a new transactional id for each
+   * checkpoint.
+   */
+  static boolean usesUpIds(StreamNode node) {
+    Object part = mainPart(node);
+    return isA(KAFKA, part)
+        && !writesAtOnce((Serializable) part)
+        && partsOf((Serializable) part).stream()
+            .noneMatch(one -> one instanceof Enum<?> choice && choice.name().equals("POOLING"));
+  }
+
   /** Returns the shortest time after which Kafka aborts a transaction of the job, if it has any. */
   static OptionalLong transactionTimeoutMillis(Collection<StreamNode> nodes) {
     return nodes.stream()

@@ -44,9 +44,12 @@ final class Endpoints {
 
   /** Returns the counts. Once the chain is open, any thread may call this method. */
   List<BareEndpoint> counts() {
-    return all.stream()
-        .map(one -> new BareEndpoint(one.name(), one.isSink(), one.records().getCount()))
-        .toList();
+    // The agent asks after each step, so this avoids the cost of a stream.
+    List<BareEndpoint> counts = new ArrayList<>(all.size());
+    for (Counted one : all) {
+      counts.add(new BareEndpoint(one.name(), one.isSink(), one.records().getCount()));
+    }
+    return counts;
   }
 
   /** Returns the records of all sinks, or of all sources. */

@@ -1,6 +1,7 @@
 package io.cairn.flink.adapter.plan;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.flink.adapter.plan.DefaultCheckpoints.Kind;
 import java.io.IOException;
@@ -65,6 +66,30 @@ final class DefaultCheckpointsTest {
   private static void toFiles(DataStream<Long> numbers) {
     var sink = FileSink.forRowFormat(new Path("file:///unused"), new SimpleStringEncoder<Long>());
     numbers.sinkTo(sink.build()).name("files");
+  }
+
+  @Test
+  void aCommitGoalEnablesCheckpointsAndRestartsAsAnIntervalDoes() {
+    Plan plan = plan(Map.of("cairn.commit-goal", "200 ms"), env -> toFiles(generate(env, 1_000)));
+
+    assertEquals(Kind.ALL, kindOf(plan));
+    assertEquals(200, plan.submission().policy().get("commitGoalMillis"));
+    assertTrue(plan.submission().policy().get("maxRestarts") > 0);
+  }
+
+  @Test
+  void aFileSinkIsWarnedOfOnlyIfCheckpointsAreFrequent() {
+    var env = new StreamExecutionEnvironment();
+    toFiles(generate(env, 1_000));
+    StreamGraph graph = env.getStreamGraph();
+
+    List<String> warnings = FrequentCommits.warnings(graph, Map.of("commitGoalMillis", 200L));
+
+    assertEquals(1, warnings.size());
+    assertTrue(
+        warnings.get(0).startsWith("each subtask of 'files: Writer' may write 864000 files"),
+        warnings.get(0));
+    assertEquals(List.of(), FrequentCommits.warnings(graph, Map.of("intervalMillis", 1_000L)));
   }
 
   @Test

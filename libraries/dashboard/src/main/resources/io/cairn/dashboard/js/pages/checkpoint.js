@@ -1,9 +1,10 @@
-// The page of one checkpoint. It lists the checkpoint's tasks, the slowest first.
+// The page of one checkpoint. It shows the checkpoint's critical path, and lists its tasks, the slowest first.
 import { html } from '../../vendor/lit-html.js';
 import * as commands from '../commands.js';
 import { gantt } from '../gantt.js';
+import { ASK } from '../live.js';
 import { offered } from '../session.js';
-import { waitingFor } from '../alarms.js';
+import { blame, criticalPath } from '../path.js';
 import { acks, announce, badge, crumbs, facts, inProgress, table, when } from '../parts.js';
 import { bytes, count, dateTime, duration } from '../format.js';
 import { nameOf, taskName } from '../names.js';
@@ -12,15 +13,18 @@ const DRAWN = 30;
 const LISTED = 200;
 const BUSY_MILLIS = 1000;
 const IDLE_MILLIS = 30_000;
+const COMMIT_MILLIS = 2000;
 
 export const title = (data) => (data ? `${data.job.name} #${data.checkpoint.id}` : 'Checkpoint');
 
 export const queries = ({ job, checkpoint }) => {
   const mine = ({ jobs }) => jobs.some(({ id }) => String(id) === job);
+  // Once its sinks have had time to commit, an ended checkpoint no longer changes with each event of its job.
+  const again = (value, change) => (mine(change) && (inProgress(value) || Date.now() < value.requestedAt + value.durationMillis + COMMIT_MILLIS) ? ASK : value);
   return {
     job: { path: `jobs/${job}?operator=-`, every: IDLE_MILLIS, when: mine },
     // A checkpoint in progress is polled, because the event stream does not report uploaded bytes or barriers.
-    checkpoint: { path: `jobs/${job}/checkpoints/${checkpoint}`, every: (value) => (value && inProgress(value) ? BUSY_MILLIS : IDLE_MILLIS), when: mine },
+    checkpoint: { path: `jobs/${job}/checkpoints/${checkpoint}`, every: (value) => (value && inProgress(value) ? BUSY_MILLIS : IDLE_MILLIS), merge: again, lasts: true },
   };
 };
 
@@ -31,18 +35,6 @@ export const queries = ({ job, checkpoint }) => {
 const soFar = (checkpoint) => (row) =>
   (inProgress(checkpoint) && row.since ? { ...row, soFar: Math.max(0, checkpoint.requestedAt + checkpoint.durationMillis - row.since) } : row);
 
-const total = (row) => row.alignMillis + row.localMillis + row.uploadMillis;
-
-/** The time that a task itself has cost, without the time that it waited for others. */
-const own = (row) => row.barrierDelayMillis + row.localMillis + row.uploadMillis;
-
-const slowestFirst = (checkpoint) => {
-  const cost = checkpoint.tasks.some((row) => row.barrierDelayMillis > 0) ? own : total;
-  const waiting = waitingFor(checkpoint);
-  const done = checkpoint.tasks.filter((row) => row.phase === 'ACKED').sort((a, b) => cost(b) - cost(a));
-  return [...waiting, ...done].map(soFar(checkpoint));
-};
-
 const cause = (job, checkpoint) => {
   if (!checkpoint.cause) return '';
   const { reason, detail, operator, instance, who } = checkpoint.cause;
@@ -51,22 +43,18 @@ const cause = (job, checkpoint) => {
 
 const phase = (task) => (task.aligning ? 'ALIGNING' : task.phase);
 
-const awaits = (job, { aligning }) => (aligning ? html`, which awaits the barrier of <strong>${taskName(job, aligning.awaited)}</strong>: ${aligning.blockedChannels} of ${aligning.inputChannels} channels are blocked` : '');
-
 const taskLink = (job, { operator, instance }) => html`<a href="#/jobs/${job.id}/operators/${operator}">${nameOf(job, operator)}/${instance}</a>`;
 
 export const view = ({ job, checkpoint }) => {
-  const rows = slowestFirst(checkpoint);
-  const waiting = waitingFor(checkpoint);
+  const rows = checkpoint.tasks.map(soFar(checkpoint));
+  const lacking = rows.filter((row) => row.phase !== 'ACKED').length;
   return html`
     ${crumbs(html`<a href="#/">Jobs</a> / <a href="#/jobs/${job.id}">${job.name}</a> / checkpoint ${checkpoint.id}`)}
     <h1>Checkpoint ${checkpoint.id} ${badge(checkpoint.state)} <span class="spacer"></span>
       ${offered('operator', html`<button class="danger" ?disabled=${!inProgress(checkpoint)} @click=${() => commands.abort(job, checkpoint)}>Abort</button>`)}</h1>
     <section class="card">
       ${announce(`Checkpoint ${checkpoint.id}: ${checkpoint.state}`)}
-      ${inProgress(checkpoint) && waiting.length > 0
-        ? html`<p class="lead">Waits for ${waiting.length === 1 ? '' : `${count(waiting.length)} tasks, first `}<strong>${taskLink(job, waiting[0])}</strong> on <strong>${waiting[0].agent || 'no agent'}</strong> (${phase(waiting[0])})${awaits(job, waiting[0])}.</p>`
-        : ''}
+      ${checkpoint.blamed ? html`<p class="lead">It ${blame(job, checkpoint)}${lacking > 1 ? `, and ${count(lacking - 1)} more ${lacking > 2 ? 'tasks have' : 'task has'} not acknowledged` : ''}.</p>` : ''}
       ${cause(job, checkpoint)}
       ${facts([
         ['acks', acks(checkpoint)],
@@ -80,6 +68,7 @@ export const view = ({ job, checkpoint }) => {
         ['base', checkpoint.base ? html`<a href="#/jobs/${job.id}/checkpoints/${checkpoint.base}">#${checkpoint.base}</a>` : 'none: full'],
       ])}
     </section>
+    ${criticalPath(job, checkpoint)}
     ${rows.length ? html`<section class="card"><h2>Where the slowest tasks spent their time</h2>${gantt(job, rows.slice(0, DRAWN))}</section>` : ''}
     <section class="card">
       ${table(`Tasks, ${rows.length > LISTED ? `the slowest ${LISTED} of ${count(rows.length)}` : 'slowest first'}`, [

@@ -1,6 +1,7 @@
 // The page of one job. It shows the job's graph, the timeline of its checkpoints, and the actions on the job.
 import { html } from '../../vendor/lit-html.js';
 import * as charts from '../charts.js';
+import * as checkpoints from '../checkpoints.js';
 import * as commands from '../commands.js';
 import * as events from '../events.js';
 import * as curves from '../curves.js';
@@ -10,18 +11,13 @@ import * as flame from '../flame.js';
 import { graph } from '../flow.js';
 import { offered } from '../session.js';
 import { moving, standbys } from '../standbys.js';
-import { timeline } from '../timeline.js';
-import { badge, checkpointColumns, crumbs, inProgress, table } from '../parts.js';
+import { badge, crumbs, table } from '../parts.js';
 import { ago, compact, count, duration } from '../format.js';
 import { nameOf, titleOf } from '../names.js';
 
-const SHOWN = 60;
-const LISTED = 15;
 const MOST_TASKS = 200;
 const POINT_MILLIS = 10_000;
 const PACE_MILLIS = 2000;
-/** The polling interval while a checkpoint is in progress. The event stream does not report the progress of uploads. */
-const BUSY_MILLIS = 1000;
 const IDLE_MILLIS = 5000;
 const ENDED = ['FINISHED', 'FAILED', 'CANCELLED'];
 
@@ -38,7 +34,7 @@ export const queries = ({ job, operator }) => {
   return {
     // The event stream does not report the progress of copies.
     job: { path: `jobs/${job}?${tasks}`, every: (one) => (one?.standby || one?.move || one?.rescale || isUpgrading(one) ? PACE_MILLIS : IDLE_MILLIS), when: mine },
-    list: { path: `jobs/${job}/checkpoints?limit=${SHOWN}`, every: (list) => (list?.checkpoints.some(inProgress) ? BUSY_MILLIS : IDLE_MILLIS), when: mine },
+    ...checkpoints.queries(job, mine),
     progress: { path: `jobs/${job}/movement?${tasks}`, every: PACE_MILLIS, optional: true },
     day: charts.query(job),
     happened: events.query({ job: `id:${job}` }),
@@ -102,11 +98,19 @@ const left = (progress) => {
   return progress.caughtUpInMillis === undefined ? compact(progress.input.left) : duration(Math.round(progress.caughtUpInMillis / 1000) * 1000);
 };
 
+/** Shows the wait for a commit at the sink where it is longest. */
+const waits = (progress) => {
+  const [worst] = (progress?.health?.commits ?? []).filter(({ records }) => records > 0).sort((a, b) => b.p99Millis - a.p99Millis);
+  const missed = progress?.troubles?.some(({ kind }) => kind === 'commit-goal');
+  return worst ? html`${metric('median wait for a commit', duration(worst.medianMillis))}${metric('99th percentile', duration(worst.p99Millis), missed ? 'bad' : '')}` : '';
+};
+
 const metrics = (job, progress, list) => html`<dl class="figures">
   ${metric('records per second', progress?.recordsPerSecond === undefined ? '–' : compact(progress.recordsPerSecond))}
   ${progress?.input && !job.failing ? metric(progress.caughtUpInMillis === undefined ? 'left to read' : 'until caught up', left(progress)) : ''}
   ${metric('last checkpoint', job.lastCompletedAt ? ago(job.lastCompletedAt) : 'none yet')}
-  ${metric('median duration', duration(list.summary?.end_to_end_duration.p50))}
+  ${waits(progress)}
+  ${list.summary?.end_to_end_duration.count ? metric('median duration', duration(list.summary.end_to_end_duration.p50)) : ''}
   ${metric('tasks running', `${job.runningTasks} of ${job.tasks}`)}
   ${metric('restarts', job.restarts, job.failing ? 'bad' : '')}
 </dl>`;
@@ -160,7 +164,8 @@ const plan = (operators, progress) => {
   </section>`;
 };
 
-export const view = ({ job, list, progress, day, happened }, { operator }) => {
+export const view = (answers, { operator }) => {
+  const { job, list, progress, day, happened } = answers;
   observe(job, progress);
   const chosen = job.operators.find(({ id }) => id === operator);
   return html`
@@ -176,13 +181,9 @@ export const view = ({ job, list, progress, day, happened }, { operator }) => {
     ${ENDED.includes(job.state) ? '' : offered('operator', flame.view(job))}
     ${delivery(job, progress)}
     ${standbys(job)}
-    <section class="card">
-      <div class="heading"><h2>Checkpoints</h2> ${badge(job.checkpointing)} <span class="quiet">${job.pace?.reason ?? ''}</span><span class="spacer"></span>
-        <a href="#/jobs/${job.id}/settings">Settings</a> <a href="#/jobs/${job.id}/savepoints">Savepoints</a></div>
-      ${timeline(job, list.checkpoints, list.checkpoints.length === SHOWN)}
-    </section>
+    ${checkpoints.chart(job, answers)}
     ${job.failing ? '' : failures(job)}
     ${charts.view(job, day, happened?.events ?? [])}
     ${events.card(happened, { job: job.name })}
-    <section class="card">${table(`Checkpoints, the last ${Math.min(LISTED, list.checkpoints.length)} of ${count(job.counts.total ?? list.checkpoints.length)}`, checkpointColumns(job.id), list.checkpoints.slice(0, LISTED), 'None yet.')}</section>`;
+    ${checkpoints.lists(job, answers)}`;
 };

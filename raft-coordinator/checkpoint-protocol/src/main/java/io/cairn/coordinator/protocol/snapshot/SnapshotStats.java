@@ -11,7 +11,7 @@ import java.util.Arrays;
  *
  * @param alignMillis the time from the first barrier to the last
  * @param localMillis the duration of the local snapshot on the task's thread
- * @param uploadMillis the duration of the upload
+ * @param uploadMillis the time from then until the snapshot was in the blob store
  * @param uploadedBytes the bytes that were written to the blob store
  * @param overtakenBytes the size of the in-flight records in an unaligned checkpoint; not part of
  *     the replicated state's hash
@@ -21,6 +21,8 @@ import java.util.Arrays;
  *     its snapshot. It is not part of that hash, and its sum has no meaning.
  * @param underReplicatedFiles how many of the snapshot's files have fewer replicas than the store
  *     should keep
+ * @param heldMillis the part of the local snapshot before the task passed the barrier on. It is not
+ *     part of the hash, and its sum has no meaning.
  */
 public record SnapshotStats(
     long alignMillis,
@@ -30,7 +32,8 @@ public record SnapshotStats(
     long overtakenBytes,
     long costMicros,
     long barrierMillis,
-    long underReplicatedFiles) {
+    long underReplicatedFiles,
+    long heldMillis) {
   /** The number of metrics. */
   public static final int COUNT = SnapshotStats.class.getRecordComponents().length;
 
@@ -44,7 +47,7 @@ public record SnapshotStats(
   public static final SnapshotStats NONE = of();
 
   /** The value that counts one file which lacks replicas, and nothing else. */
-  public static final SnapshotStats LACKING_FILE = new SnapshotStats(0, 0, 0, 0, 0, 0, 0, 1);
+  public static final SnapshotStats LACKING_FILE = new SnapshotStats(0, 0, 0, 0, 0, 0, 0, 1, 0);
 
   /** Raises negative values to 0. */
   public SnapshotStats {
@@ -56,6 +59,7 @@ public record SnapshotStats(
     costMicros = Math.max(0, costMicros);
     barrierMillis = Math.max(0, barrierMillis);
     underReplicatedFiles = Math.max(0, underReplicatedFiles);
+    heldMillis = Math.max(0, heldMillis);
   }
 
   /** Creates an instance from values in the order of the components. Missing values are 0. */

@@ -23,6 +23,9 @@ public sealed interface CheckpointEvent extends Event {
    * A checkpoint is requested. Only a MANUAL checkpoint or a SAVEPOINT has a request id. If {@code
    * full} is set, the checkpoint is not incremental, so every task uploads all its state. If a
    * SAVEPOINT has an empty name, a name is generated.
+   *
+   * @param goalIntervalMillis the interval that the leader has chosen for the job's commit goal, or
+   *     0 if it has chosen none
    */
   @Field(7)
   record CheckpointRequest(
@@ -31,7 +34,8 @@ public sealed interface CheckpointEvent extends Event {
       @Field(3) String requestId,
       @Field(4) boolean full,
       @Field(5) String name,
-      @Field(6) String who)
+      @Field(6) String who,
+      @Field(value = 7, level = SinceLevel.CRITICAL_PATHS) long goalIntervalMillis)
       implements CheckpointEvent, OfJob {
     public CheckpointRequest {
       Text.asked(requestId, who);
@@ -42,6 +46,12 @@ public sealed interface CheckpointEvent extends Event {
       if (full && kind != CheckpointKind.MANUAL) {
         throw new IllegalArgumentException("only a MANUAL checkpoint can be full, not " + kind);
       }
+    }
+
+    /** Requests a checkpoint, and leaves the interval as it is. */
+    public CheckpointRequest(
+        JobId job, CheckpointKind kind, String requestId, boolean full, String name, String who) {
+      this(job, kind, requestId, full, name, who, 0);
     }
 
     /** Requests an incremental checkpoint that is not a savepoint. */
@@ -89,6 +99,7 @@ public sealed interface CheckpointEvent extends Event {
    * The metadata file of a COMMITTING checkpoint is durable under its temporary name.
    *
    * @param lacksReplicas whether the store has fewer replicas of it than it should
+   * @param writeMillis how long the leader has needed to write it
    */
   @Field(9)
   record MetadataDurable(
@@ -96,12 +107,13 @@ public sealed interface CheckpointEvent extends Event {
       @Field(2) CheckpointId checkpoint,
       @Field(3) long length,
       @Field(value = 4, fixed = true) int crc32c,
-      @Field(value = 5, level = SinceLevel.COUNTED_REPLICAS) boolean lacksReplicas)
+      @Field(value = 5, level = SinceLevel.COUNTED_REPLICAS) boolean lacksReplicas,
+      @Field(value = 6, level = SinceLevel.CRITICAL_PATHS, ignorable = true) long writeMillis)
       implements CheckpointEvent, OfJob {
 
     /** Creates the event for a file that has all its replicas. */
     public MetadataDurable(JobId job, CheckpointId checkpoint, long length, int crc32c) {
-      this(job, checkpoint, length, crc32c, false);
+      this(job, checkpoint, length, crc32c, false, 0);
     }
   }
 
@@ -145,8 +157,14 @@ public sealed interface CheckpointEvent extends Event {
       @Field(1) JobId job,
       @Field(2) Attempt attempt,
       @Field(3) int task,
-      @Field(4) CheckpointId checkpoint)
-      implements CheckpointEvent, OfJob {}
+      @Field(4) CheckpointId checkpoint,
+      @Field(value = 5, level = SinceLevel.CRITICAL_PATHS, ignorable = true) long commitMillis)
+      implements CheckpointEvent, OfJob {
+    /** Creates the event for a commit that took no measurable time. */
+    public SinkCommitted(JobId job, Attempt attempt, int task, CheckpointId checkpoint) {
+      this(job, attempt, task, checkpoint, 0);
+    }
+  }
 
   /** Checkpoints need these lost or damaged segments. An empty list means that all are intact. */
   @Field(value = 32, level = 5)

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.state.model;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.CheckpointState;
@@ -15,17 +16,17 @@ import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.member.CounterFloors;
 import io.cairn.coordinator.state.value.Field;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntFunction;
-import java.util.function.IntToLongFunction;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What explains an aborted or slow checkpoint after the {@link History} has dropped it. It does not
  * depend on the job, whose graph may change.
  *
- * @param tasks the task that caused an abort, and those that took longest in some way
+ * @param tasks the task that caused an abort, and those that were most to blame
+ * @param path the critical path of a completed checkpoint
  */
 public record CheckpointDigest(
     @Field(1) CheckpointId id,
@@ -40,10 +41,44 @@ public record CheckpointDigest(
     @Field(10) long stateBytes,
     @Field(11) SnapshotStats stats,
     @Field({12, 13, 14, 15}) @Nullable AbortCause cause,
-    @Field(16) List<NotableTask> tasks) {
+    @Field(16) List<NotableTask> tasks,
+    @Field(value = 17, level = SinceLevel.CRITICAL_PATHS) List<PathStep> path) {
 
   /** The numbers of a digest, or those of one of its tasks, take at most this in a snapshot. */
-  private static final int FIXED_BYTES = 180;
+  private static final int FIXED_BYTES = 190;
+
+  private static final int STEP_BYTES = 40;
+
+  /** The digest keeps the rows of so many of the slowest tasks. */
+  private static final int SLOWEST_TASKS = 2;
+
+  /** Returns the time from the request until the slowest sink had committed. */
+  public long totalMillis() {
+    boolean commits = !path.isEmpty() && path.get(path.size() - 1).phase() == PathStep.Phase.COMMIT;
+    return durationMillis + (commits ? path.get(path.size() - 1).millis() : 0);
+  }
+
+  /** Returns a copy whose last step is the longest commit of the checkpoint so far. */
+  CheckpointDigest withCommitOf(JobState job, CheckpointState checkpoint) {
+    List<PathStep> steps = new ArrayList<>(path);
+    steps.removeIf(step -> step.phase() == PathStep.Phase.COMMIT);
+    steps.add(CriticalPath.of(job, checkpoint).commit());
+    return new CheckpointDigest(
+        id,
+        kind,
+        attempt,
+        base,
+        requestedWallMillis,
+        durationMillis,
+        taskCount,
+        acks,
+        local,
+        stateBytes,
+        stats,
+        cause,
+        tasks,
+        steps);
+  }
 
   /** Returns the step that took at least half of a completed checkpoint's time, if there is one. */
   String slowStep() {
@@ -72,34 +107,28 @@ public record CheckpointDigest(
   /** Copies the list. */
   public CheckpointDigest {
     tasks = List.copyOf(tasks);
+    path = List.copyOf(path);
   }
 
   /**
    * Describes a checkpoint that has just ended.
    *
    * @param job the job before that, when it still had the checkpoint's rows and placement
+   * @param withPath whether the cluster's format level can store the path
    */
-  public static CheckpointDigest of(JobState job, CheckpointState ended) {
+  public static CheckpointDigest of(JobState job, CheckpointState ended, boolean withPath) {
     CheckpointState open = job.existing(ended.id());
     JobGraph graph = job.graphOf(open);
-    BarrierDelays delays = new BarrierDelays(graph, open);
-    IntFunction<SnapshotStats> stats =
-        task -> {
-          TaskProgress row = open.tasks().get(task);
-          return row == null ? SnapshotStats.NONE : row.stats();
-        };
+    BarrierFlow flow = new BarrierFlow(graph, open);
+    CriticalPath path = CriticalPath.of(job, ended);
     int guilty = ended.cause() == null ? AbortCause.NO_TASK : ended.cause().task();
     List<NotableTask> tasks =
-        IntStream.of(
-                guilty,
-                highest(open, delays::millis),
-                highest(open, task -> stats.apply(task).alignMillis()),
-                highest(
-                    open,
-                    task -> stats.apply(task).localMillis() + stats.apply(task).uploadMillis()))
+        Stream.concat(Stream.of(guilty), flow.slowestFirst().stream().limit(SLOWEST_TASKS))
             .filter(graph::hasTask)
             .distinct()
-            .mapToObj(task -> describe(job, open, task, delays.millis(task)))
+            .map(
+                task ->
+                    describe(path.step(PathStep.Phase.BARRIER, task, flow.delayMillis(task)), open))
             .toList();
     CheckpointTally tally = ended.tally();
     return new CheckpointDigest(
@@ -115,36 +144,19 @@ public record CheckpointDigest(
         tally.stateBytes(),
         tally.stats(),
         ended.cause(),
-        tasks);
+        tasks,
+        withPath ? path.steps() : List.of());
   }
 
-  private static int highest(CheckpointState checkpoint, IntToLongFunction millis) {
-    int highest = AbortCause.NO_TASK;
-    long most = 0;
-    for (int task = 0; task < checkpoint.taskCount(); task++) {
-      long own = millis.applyAsLong(task);
-      highest = own > most ? task : highest;
-      most = Math.max(most, own);
-    }
-    return highest;
-  }
-
-  private static NotableTask describe(
-      JobState job, CheckpointState open, int task, long delayMillis) {
-    JobGraph graph = job.graphOf(open);
-    AttemptState attempt = job.attempt();
-    TaskProgress row = open.tasks().get(task);
+  private static NotableTask describe(PathStep delay, CheckpointState open) {
+    TaskProgress row = open.tasks().get(delay.task());
     return new NotableTask(
-        task,
-        graph.operatorOf(task).id(),
-        graph.instanceOf(task),
-        attempt != null
-                && attempt.number().equals(open.attempt())
-                && task < attempt.placement().size()
-            ? attempt.placement().get(task).agent().value()
-            : "",
+        delay.task(),
+        delay.operator(),
+        delay.instance(),
+        delay.agent(),
         row == null ? "PENDING" : row.phase().name(),
-        delayMillis,
+        delay.millis(),
         row == null ? SnapshotStats.NONE : row.stats(),
         row == null || row.handle() == null ? 0 : row.handle().stateBytes());
   }
@@ -176,6 +188,9 @@ public record CheckpointDigest(
         FIXED_BYTES + (cause == null ? 0L : TimelineEntry.bytesOf(cause.detail(), cause.who()));
     for (NotableTask task : tasks) {
       bytes += FIXED_BYTES + TimelineEntry.bytesOf(task.operator(), task.agent());
+    }
+    for (PathStep step : path) {
+      bytes += STEP_BYTES + TimelineEntry.bytesOf(step.operator(), step.agent());
     }
     return bytes;
   }

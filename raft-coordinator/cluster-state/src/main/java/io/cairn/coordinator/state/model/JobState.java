@@ -1,5 +1,6 @@
 package io.cairn.coordinator.state.model;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.JobCheckpoints;
 import io.cairn.coordinator.protocol.JobFiles;
@@ -43,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param versions the upgrades of the job, and the specifications that it had before them
  * @param scaling what automatic scaling remembers
  * @param listOwner who has last set the job's list; empty if that is unknown, or there is no list
+ * @param timings the interval for its commit goal, and its slowest checkpoints
  */
 @Editable
 @Field(4)
@@ -63,7 +65,8 @@ public record JobState(
     @Field(value = 50, level = 7) List<BadRecordOverride> badRecords,
     @Field(value = 52, level = 11, sparse = true) JobVersions versions,
     @Field(value = 53, level = 12, sparse = true) Scaling scaling,
-    @Field(value = 61, level = RuleLevel.LIST_OWNERS) String listOwner)
+    @Field(value = 61, level = RuleLevel.LIST_OWNERS) String listOwner,
+    @Field(value = 65, level = SinceLevel.CRITICAL_PATHS, sparse = true) CheckpointTimings timings)
     implements HashedWithTexts, JobStateEdit.With {
 
   public static JobState submitted(JobId id, JobSpec spec) {
@@ -83,7 +86,8 @@ public record JobState(
         List.of(),
         JobVersions.NONE,
         Scaling.NONE,
-        "");
+        "",
+        CheckpointTimings.NONE);
   }
 
   /**

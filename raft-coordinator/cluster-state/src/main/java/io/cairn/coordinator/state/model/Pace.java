@@ -17,6 +17,10 @@ import java.util.Locale;
  * checkpoints and on reprocessing after failures (J. W. Young, 1974; J. T. Daly, 2006). That
  * interval is then adjusted to meet the goals. If the two goals conflict, the recovery goal wins.
  *
+ * <p>A commit goal limits how long a record waits for its commit. The leader chooses the interval
+ * for it from the measured waits, and writes that to the log. Only a recovery goal can shorten that
+ * interval.
+ *
  * @param everyMillis the time from one request to the next, assuming that checkpoints take as long
  *     as the recent ones
  * @param replayMillis the maximum time span of input that is processed again after a failure, under
@@ -85,7 +89,11 @@ public record Pace(
     }
     long replay = every + recent.millis;
     double cost = every == 0 ? 0 : recent.costMicros / 10.0 / every;
-    String summary = "every " + duration(every);
+    long commitGoal = policy.get(Setting.COMMIT_GOAL_MILLIS);
+    String summary =
+        "every "
+            + duration(every)
+            + (commitGoal == 0 ? "" : ", for commits within " + duration(commitGoal));
     if (recent.count == 0) {
       return new Pace(every, replay, 0, false, summary + ", until the first one was measured");
     }
@@ -102,9 +110,17 @@ public record Pace(
   }
 
   private static long intervalMillis(JobState job, Recent recent, long elapsedMillis) {
-    return job.policy().hasGoal()
-        ? chosen(job, recent, elapsedMillis)
-        : job.policy().get(Setting.INTERVAL_MILLIS);
+    JobSettings policy = job.policy();
+    long commitGoal = policy.get(Setting.COMMIT_GOAL_MILLIS);
+    if (commitGoal == 0) {
+      return policy.hasGoal()
+          ? chosen(job, recent, elapsedMillis)
+          : policy.get(Setting.INTERVAL_MILLIS);
+    }
+    long forCommits = job.timings().intervalFor(commitGoal).orElse(policy.nominalIntervalMillis());
+    return policy.get(Setting.RECOVERY_GOAL_MILLIS) == 0
+        ? forCommits
+        : Math.min(forCommits, chosen(job, recent, elapsedMillis));
   }
 
   private static long chosen(JobState job, Recent recent, long elapsedMillis) {

@@ -19,10 +19,26 @@ import org.jspecify.annotations.Nullable;
  * @param settings the job's settings; null if they were those of the job's specification
  * @param servesRestarts whether this is a SAVEPOINT from which the job restarts as long as it has
  *     no newer checkpoint
+ * @param lastSteps what was measured later, which is not in the metadata
  */
 public record RequestContext(
-    CounterFloors floors, @Nullable JobSettings settings, boolean servesRestarts)
+    CounterFloors floors,
+    @Nullable JobSettings settings,
+    boolean servesRestarts,
+    LastSteps lastSteps)
     implements CheckpointState.Context {
+
+  /** Creates the context of a checkpoint whose last steps have not been measured. */
+  public RequestContext(
+      CounterFloors floors, @Nullable JobSettings settings, boolean servesRestarts) {
+    this(floors, settings, servesRestarts, LastSteps.NONE);
+  }
+
+  /** Returns a copy with other times. */
+  public RequestContext with(LastSteps measured) {
+    return new RequestContext(floors, settings, servesRestarts, measured);
+  }
+
   /** Returns the context of a checkpoint of this cluster. */
   public static RequestContext of(CheckpointState checkpoint) {
     return (RequestContext) checkpoint.context();

@@ -94,7 +94,7 @@ public record CheckpointSchedule(
    *
    * <p>A job may have a recovery goal, which limits the time span of input that is processed again
    * after a failure. That goal must be met from the start of the job, so the jitter is then limited
-   * to a quarter of the goal.
+   * to a quarter of the goal. The same holds for a commit goal.
    */
   public CheckpointSchedule begun(long elapsedMillis, JobId job, Attempt attempt) {
     long goal = policy.get(Setting.RECOVERY_GOAL_MILLIS);
@@ -102,6 +102,8 @@ public record CheckpointSchedule(
         goal == 0
             ? policy.get(Setting.JITTER_MILLIS)
             : Math.min(policy.get(Setting.JITTER_MILLIS), goal / 4);
+    long commitGoal = policy.get(Setting.COMMIT_GOAL_MILLIS);
+    jitter = commitGoal == 0 ? jitter : Math.min(jitter, commitGoal / 4);
     if (jitter == 0) {
       return new CheckpointSchedule(policy, paused, 0);
     }

@@ -29,6 +29,9 @@ public final class JobSettings {
    */
   private static final long MIN_RECOVERY_MILLIS = 1_000;
 
+  /** The smallest allowed commit goal. A smaller number was probably meant as seconds. */
+  private static final long MIN_COMMIT_MILLIS = 20;
+
   private final long[] values;
   private final String pool;
   private final long hash;
@@ -46,6 +49,11 @@ public final class JobSettings {
               + MIN_RECOVERY_MILLIS
               + ", is "
               + recovery);
+    }
+    long commit = get(Setting.COMMIT_GOAL_MILLIS);
+    if (commit != 0 && commit < MIN_COMMIT_MILLIS) {
+      throw new IllegalArgumentException(
+          "policy.commitGoalMillis must be 0 or at least " + MIN_COMMIT_MILLIS + ", is " + commit);
     }
     if (isScaled() && get(Setting.MIN_PARALLELISM) > get(Setting.MAX_PARALLELISM)) {
       throw new IllegalArgumentException(
@@ -128,11 +136,23 @@ public final class JobSettings {
   }
 
   /**
-   * Returns whether a recovery goal or an overhead goal is set. If so, the goals determine the
+   * Returns whether a goal for commits, recovery or overhead is set. If so, the goals determine the
    * interval.
    */
   public boolean hasGoal() {
-    return get(Setting.RECOVERY_GOAL_MILLIS) > 0 || get(Setting.OVERHEAD_PERCENT) > 0;
+    return get(Setting.COMMIT_GOAL_MILLIS) > 0
+        || get(Setting.RECOVERY_GOAL_MILLIS) > 0
+        || get(Setting.OVERHEAD_PERCENT) > 0;
+  }
+
+  /**
+   * Returns the interval to expect, for decisions that must not change with each measurement. It is
+   * half of a commit goal, and {@link Long#MAX_VALUE} under the other goals, which lead to long
+   * intervals.
+   */
+  public long nominalIntervalMillis() {
+    long goal = get(Setting.COMMIT_GOAL_MILLIS);
+    return goal > 0 ? goal / 2 : hasGoal() ? Long.MAX_VALUE : get(Setting.INTERVAL_MILLIS);
   }
 
   /** Returns whether other agents are to keep copies of the tasks' state. */

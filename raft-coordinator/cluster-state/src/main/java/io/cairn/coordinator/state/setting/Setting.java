@@ -103,7 +103,12 @@ public enum Setting implements Coded {
    * How long a cancelled task may keep running before its agent exits to end it, or 0 for no limit.
    * The default is that of Flink.
    */
-  CANCELLATION_TIMEOUT_MILLIS("cancellationTimeoutMillis", 14, 0, Long.MAX_VALUE, 180_000);
+  CANCELLATION_TIMEOUT_MILLIS("cancellationTimeoutMillis", 14, 0, Long.MAX_VALUE, 180_000),
+  /**
+   * The time within which 99 % of the records are to be committed after they were read, or 0 for no
+   * such goal. The maximum is a day.
+   */
+  COMMIT_GOAL_MILLIS("commitGoalMillis", 16, 0, 86_400_000, 0);
 
   private final String shown;
   private final int level;
@@ -164,10 +169,11 @@ public enum Setting implements Coded {
 
   /**
    * Returns the setting's field number in the protobuf message that stores a policy, or 0 if it has
-   * none. The numbering skips PAUSED.
+   * none. PAUSED has no field, and the pool's name has the number before COMMIT_GOAL_MILLIS.
    */
   public int field() {
-    return this == PAUSED ? 0 : code() < PAUSED.code() ? code() : code() - 1;
+    boolean shifted = code() > PAUSED.code() && code() < COMMIT_GOAL_MILLIS.code();
+    return this == PAUSED ? 0 : shifted ? code() - 1 : code();
   }
 
   /** Returns the name that users and the HTTP API use. */

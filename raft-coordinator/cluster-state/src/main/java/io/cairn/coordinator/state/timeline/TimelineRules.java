@@ -1,5 +1,6 @@
 package io.cairn.coordinator.state.timeline;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.event.AgentEvent;
@@ -262,7 +263,9 @@ public final class TimelineRules implements Transitions {
     entries.add(
         entry(Kind.CHECKPOINT, "checkpoint " + checkpoint.id() + what)
             .about(job)
-            .withCheckpoint(CheckpointDigest.of(before, checkpoint)));
+            .withCheckpoint(
+                CheckpointDigest.of(
+                    before, checkpoint, change.after().hasLevel(SinceLevel.CRITICAL_PATHS))));
   }
 
   private static long usualMillis(JobState job) {

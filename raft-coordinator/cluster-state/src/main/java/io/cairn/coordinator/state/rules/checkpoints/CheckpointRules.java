@@ -67,6 +67,10 @@ public final class CheckpointRules {
                 event.kind() == CheckpointKind.SAVEPOINT
                     && NewerSavepoints.serveRestarts(state, job)));
     JobState next = relocatingIfDue(job, event.kind());
+    if (event.goalIntervalMillis() > 0) {
+      long goal = job.policy().get(Setting.COMMIT_GOAL_MILLIS);
+      next = next.withTimings(job.timings().withInterval(goal, event.goalIntervalMillis()));
+    }
     if (event.kind().endsJob()) {
       next = next.withStatus(JobStatus.STOPPING);
     }

@@ -48,8 +48,12 @@ public final class CompletionRules {
         job.holdsState(completed) ? job.withCounters(job.counters().plusCompleted()) : job;
     return Verdict.accepted(
         completed.kind().isProgress()
-            ? progressed(ProtocolSteps.take(state, forgiven(counted), step), job.id(), completed)
-            : JobRules.giveUpIfExhausted(ProtocolSteps.take(state, counted, step), job.id()));
+            ? progressed(
+                TimingRules.completed(ProtocolSteps.take(state, forgiven(counted), step), event),
+                job.id(),
+                completed)
+            : JobRules.giveUpIfExhausted(
+                TimingRules.completed(ProtocolSteps.take(state, counted, step), event), job.id()));
   }
 
   private static Verdict notCommitting(ClusterState state, CheckpointId id) {

@@ -10,6 +10,7 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.rules.Verdict;
+import io.cairn.coordinator.state.rules.checkpoints.TimingRules;
 import io.cairn.coordinator.state.value.AttemptTask;
 import io.cairn.coordinator.state.value.JobId;
 
@@ -49,7 +50,8 @@ public final class SinkRules {
     boolean finalOne =
         !last.isNone() && before.compareTo(last) < 0 && event.checkpoint().compareTo(last) >= 0;
     AttemptState next = attempt.withCommit(row, finalOne);
-    return Verdict.accepted(finishIfDone(state.with(job.withAttempt(next)), job.id()));
+    ClusterState timed = TimingRules.committed(state.with(job.withAttempt(next)), event);
+    return Verdict.accepted(finishIfDone(timed, job.id()));
   }
 
   /**

@@ -38,7 +38,7 @@ public final class WithoutCheckpoints {
             state,
             "the job's program enables no checkpoints, so periodic ones would hold nothing; set"
                 + " Flink's execution.checkpointing.interval, or set intervalMillis,"
-                + " recoveryGoalMillis and overheadPercent to 0")
+                + " commitGoalMillis, recoveryGoalMillis and overheadPercent to 0")
         : null;
   }
 
