@@ -2,6 +2,7 @@ package io.cairn.benchmarks;
 
 import io.cairn.benchmarks.ageing.AgeingCommand;
 import io.cairn.benchmarks.commit.CommitCommand;
+import io.cairn.benchmarks.commit.GoalCommand;
 import io.cairn.benchmarks.coordinator.CoordinatorBench;
 import io.cairn.benchmarks.formats.FormatsCommand;
 import io.cairn.benchmarks.kafka.KafkaCommand;
@@ -30,6 +31,7 @@ import picocli.CommandLine.Command;
     subcommands = {
       CoordinatorBench.class,
       CommitCommand.class,
+      GoalCommand.class,
       StorageCommand.class,
       RuntimeCommand.class,
       NexmarkCommand.class,

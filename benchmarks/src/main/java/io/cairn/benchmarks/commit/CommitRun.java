@@ -22,7 +22,7 @@ import java.util.Map;
  * @param kafka whether the job reads from and writes to Kafka
  */
 record CommitRun(Store.Kind store, boolean kafka, Duration warmup, Duration measured) {
-  private static final String MAIN = "io.cairn.benchmarks.sql.CommitWaitJob";
+  static final String MAIN = "io.cairn.benchmarks.sql.CommitWaitJob";
   private static final int KEYS_PER_MEGABYTE = 1_000;
   private static final int UPDATES_PER_SECOND = 2_000;
   private static final int HEAP_MIB = 2_048;
@@ -87,7 +87,7 @@ record CommitRun(Store.Kind store, boolean kafka, Duration warmup, Duration meas
               ? onCairn(job, servers, environment)
               : onFlink(setup.engine(), job, servers, environment, directory)) {
         if (ends != null) {
-          ends.begin(keys, UPDATES_PER_SECOND, samples);
+          ends.begin(keys, () -> UPDATES_PER_SECOND, samples);
         }
         result = watch(engine, servers, samples);
       }

@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -34,6 +35,8 @@ final class KafkaEnds implements Closeable {
   private final KafkaServer broker;
   private final ExecutorService threads = Executors.newFixedThreadPool(2);
 
+  private volatile long batchMillis = 1;
+
   private KafkaEnds(KafkaServer broker) {
     this.broker = broker;
   }
@@ -51,12 +54,17 @@ final class KafkaEnds implements Closeable {
     }
   }
 
+  /** Lets the updates of so many milliseconds be due together, which spares the broker requests. */
+  void batchEvery(long millis) {
+    batchMillis = millis;
+  }
+
   String address() {
     return broker.address();
   }
 
   /** Starts the producer and the consumer. If one of them fails, the samples stop arriving. */
-  void begin(long keys, int perSecond, Path samples) {
+  void begin(long keys, IntSupplier perSecond, Path samples) {
     threads.execute(() -> untilClosed(() -> produce(keys, perSecond)));
     threads.execute(() -> untilClosed(() -> consume(samples.resolve("consumer"))));
   }
@@ -75,7 +83,7 @@ final class KafkaEnds implements Closeable {
     }
   }
 
-  private void produce(long keys, int perSecond) throws InterruptedException {
+  private void produce(long keys, IntSupplier perSecond) throws InterruptedException {
     // A new partition may refuse the first batch and accept the second, and the first is then lost.
     Map<String, Object> settings =
         Map.of(
@@ -88,9 +96,10 @@ final class KafkaEnds implements Closeable {
         send(producer, key, -1);
       }
       SplittableRandom random = new SplittableRandom(1);
-      long first = System.currentTimeMillis();
-      for (long count = 0; !threads.isShutdown(); count++) {
-        long due = first + count * 1_000 / perSecond;
+      for (double at = System.currentTimeMillis();
+          !threads.isShutdown();
+          at += 1e3 / perSecond.getAsInt()) {
+        long due = (long) at / batchMillis * batchMillis;
         Thread.sleep(Math.max(0, due - System.currentTimeMillis()));
         send(producer, random.nextLong(keys), due);
       }

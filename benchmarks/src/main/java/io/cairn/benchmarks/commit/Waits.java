@@ -50,6 +50,15 @@ record Waits(List<Sample> samples) {
     return waits[Math.max(0, (int) Math.ceil(percent / 100.0 * waits.length) - 1)];
   }
 
+  /** Returns the percentage of the updates of this period that have waited for at most so long. */
+  double percentWithin(long millis, long fromMillis, long toMillis) {
+    return samples.stream()
+        .filter(one -> one.dueMillis() >= fromMillis && one.dueMillis() < toMillis)
+        .mapToInt(one -> one.committedMillis() - one.dueMillis() <= millis ? 100 : 0)
+        .average()
+        .orElse(0);
+  }
+
   /** Returns how many commits a task has had in this period, on average. */
   double commits(int tasks, long fromMillis, long toMillis) {
     return samples.stream()

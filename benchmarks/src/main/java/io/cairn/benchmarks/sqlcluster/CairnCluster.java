@@ -1,7 +1,9 @@
 package io.cairn.benchmarks.sqlcluster;
 
 import io.cairn.admin.answer.JobInfo;
+import io.cairn.api.Job;
 import io.cairn.cli.demo.JobJar;
+import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.LocalCluster;
@@ -89,7 +91,7 @@ public final class CairnCluster implements SqlEngine {
     Memory memory = new Memory(heapMebibytes, stateMebibytes);
     return start(
         Path.of(System.getProperty("cairn.home")),
-        plan(1, 2, memory),
+        plan(1, 4, memory),
         memory,
         environment,
         processes -> {
@@ -209,7 +211,19 @@ public final class CairnCluster implements SqlEngine {
             .requireSuccess();
   }
 
-  JobHandle job() {
+  /** Submits a job of Cairn's own API, in a jar with all that lies beside the packed classes. */
+  public void run(Class<? extends Job> code, Map<String, String> arguments, Class<?>... packed)
+      throws IOException, InterruptedException {
+    Path jar = JobJar.withLibraries(processes.directory().resolve("own.jar"), packed);
+    var unused =
+        JobHandle.submit(
+            processes,
+            new JobSubmission(
+                jar, code.getName(), JOB, arguments, JobSubmission.Policy.every(1_000)));
+  }
+
+  /** Returns the job that was submitted. */
+  public JobHandle job() {
     return JobHandle.of(() -> processes.admin().retryingFor(BOUND), JOB).within(BOUND);
   }
 
