@@ -61,6 +61,7 @@ class ManualIT {
           Map.entry("cairn chaos --flink", "needs Flink: FlinkCommandsIT"),
           Map.entry("FLINK_HOME/bin/", "needs Flink: FlinkToolsIT"),
           Map.entry("bin/bench", "hours"),
+          Map.entry("payments.jar", "the reader's own job: CommitGoalTest, KafkaDemoIT"),
           Map.entry("bin/chaos", "a run of its own in CI"),
           Map.entry("bin/simulate", "a run of its own in CI"),
           Map.entry("bin/fuzz", "a run of its own in CI"),

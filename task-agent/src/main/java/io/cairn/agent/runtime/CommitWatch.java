@@ -28,15 +28,22 @@ final class CommitWatch {
   private final NavigableMap<Long, Long> completionNanos = new TreeMap<>();
   private final Map<Integer, Watched> sinks = new ConcurrentHashMap<>();
 
-  private record Watched(SinkWaitMeter meter, LongSupplier records, boolean isBare) {}
+  private volatile long newestCompleted;
+
+  private record Watched(
+      SinkWaitMeter meter, LongSupplier records, boolean isBare, OfChain chain) {}
 
   /** The sinks of one operator chain. Only the chain's thread may use an instance. */
-  static final class OfChain {
+  final class OfChain {
     /** A chain that never waits is sampled this often. */
     private static final long SAMPLE_NANOS = 1_000_000;
 
     private final List<Watched> own = new ArrayList<>();
     private long sampledNanos;
+    private long seenCompleted;
+
+    /** When the thread was first free after each completion. The watch's lock guards this map. */
+    private final NavigableMap<Long, Long> freeNanos = new TreeMap<>();
 
     /** Notes the records that have arrived in a turn of the chain's loop. */
     void turnEnded(boolean goesOn) {
@@ -44,6 +51,12 @@ final class CommitWatch {
         return;
       }
       long now = System.nanoTime();
+      if (seenCompleted < newestCompleted) {
+        seenCompleted = newestCompleted;
+        synchronized (CommitWatch.this) {
+          remember(freeNanos, seenCompleted, now);
+        }
+      }
       if (!goesOn || now - sampledNanos >= SAMPLE_NANOS) {
         sampledNanos = now;
         for (Watched sink : own) {
@@ -60,7 +73,8 @@ final class CommitWatch {
       int stage = i;
       if (bare.isPresent() || tasks.get(i).node().code() instanceof OperatorCode.OfSink) {
         LongSupplier records = () -> bare.isPresent() ? written(bare.get()) : times.read(stage);
-        Watched sink = new Watched(new SinkWaitMeter(System.nanoTime()), records, bare.isPresent());
+        Watched sink =
+            new Watched(new SinkWaitMeter(System.nanoTime()), records, bare.isPresent(), chain);
         sinks.put(tasks.get(i).task(), sink);
         chain.own.add(sink);
       }
@@ -82,6 +96,7 @@ final class CommitWatch {
     orders.triggers().forEach(barrier -> remember(startNanos, barrier.checkpointId(), now));
     if (orders.completed() > 0) {
       remember(completionNanos, orders.completed(), now);
+      newestCompleted = Math.max(newestCompleted, orders.completed());
     }
   }
 
@@ -107,7 +122,10 @@ final class CommitWatch {
     return told - reachedNanos < 0 ? told : reachedNanos;
   }
 
-  /** Notes that a task has committed, and returns the milliseconds since the completion. */
+  /**
+   * Notes that a task has committed, and returns the milliseconds since it could begin to. A slow
+   * record that has kept its thread busy after the completion is not the sink's fault.
+   */
   long committed(int task, long checkpointId) {
     long now = System.nanoTime();
     Watched sink = sinks.get(task);
@@ -115,7 +133,10 @@ final class CommitWatch {
       sink.meter().committed(checkpointId, now);
     }
     synchronized (this) {
-      Map.Entry<Long, Long> completion = completionNanos.ceilingEntry(checkpointId);
+      Map.Entry<Long, Long> free =
+          sink == null ? null : sink.chain().freeNanos.ceilingEntry(checkpointId);
+      Map.Entry<Long, Long> completion =
+          free == null ? completionNanos.ceilingEntry(checkpointId) : free;
       return completion == null ? 0 : Math.max(0, now - completion.getValue()) / 1_000_000;
     }
   }

@@ -47,6 +47,9 @@ final class Leaders {
       (checkpoint, withTexts) ->
           Hash64.of("").add(checkpoint.id().value()).add(checkpoint.status().code()).end();
 
+  private static final CheckpointState.Context ANNOTATED =
+      (checkpoint, withTexts) -> ~CONTEXT.hash(checkpoint, withTexts);
+
   private static final Retention ONE = new Retention(1, id -> false);
   private static final Retention TWO = new Retention(2, id -> false);
   private static final Retention FIRST_TOO = new Retention(1, id -> id.value() == 1);
@@ -206,7 +209,10 @@ final class Leaders {
         moves.add(
             Move.of(
                 FAULT,
-                () -> world.apply(new Cleanup.DropRows(id)).apply(new Cleanup.Forget(id, true)),
+                () ->
+                    annotated(world, checkpoint)
+                        .apply(new Cleanup.DropRows(id))
+                        .apply(new Cleanup.Forget(id, true)),
                 "the history drops what it can of checkpoint %s",
                 id));
       }
@@ -222,5 +228,12 @@ final class Leaders {
                 path));
       }
     }
+  }
+
+  /** No rule reads an annotation, so the model checks the step and then takes it back. */
+  private static World annotated(World world, CheckpointState checkpoint) {
+    return world
+        .apply(new Cleanup.Annotate(checkpoint.id(), ANNOTATED))
+        .apply(new Cleanup.Annotate(checkpoint.id(), checkpoint.context()));
   }
 }

@@ -12,6 +12,7 @@ import io.cairn.coordinator.state.failure.RestartBudget;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.rules.ProtocolSteps;
+import io.cairn.coordinator.state.rules.TimingRules;
 import io.cairn.coordinator.state.rules.Verdict;
 import io.cairn.coordinator.state.rules.changes.ChangeRules;
 import io.cairn.coordinator.state.rules.jobs.JobRules;

@@ -9,8 +9,8 @@ import io.cairn.coordinator.state.model.AttemptState;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.rules.TimingRules;
 import io.cairn.coordinator.state.rules.Verdict;
-import io.cairn.coordinator.state.rules.checkpoints.TimingRules;
 import io.cairn.coordinator.state.value.AttemptTask;
 import io.cairn.coordinator.state.value.JobId;
 

@@ -1,4 +1,4 @@
-package io.cairn.coordinator.state.rules.checkpoints;
+package io.cairn.coordinator.state.rules;
 
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.protocol.CheckpointState;
@@ -10,7 +10,6 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.LastSteps;
 import io.cairn.coordinator.state.model.RequestContext;
-import io.cairn.coordinator.state.rules.ProtocolSteps;
 import io.cairn.coordinator.state.value.JobId;
 import java.util.function.UnaryOperator;
 
@@ -21,7 +20,7 @@ public final class TimingRules {
   private TimingRules() {}
 
   /** Notes how long the metadata of a checkpoint took, which has just completed. */
-  static ClusterState completed(ClusterState state, CheckpointEvent.MetadataDurable event) {
+  public static ClusterState completed(ClusterState state, CheckpointEvent.MetadataDurable event) {
     return record(
         state,
         event.job(),
