@@ -214,7 +214,10 @@ class RaftPortTest {
 
   private List<ILoggingEvent> logged() {
     synchronized (lines) { // as its own doAppend is
-      return List.copyOf(lines.list);
+      // A replica without peers has no such thread, but the closed group of another test may.
+      return lines.list.stream()
+          .filter(line -> !line.getThreadName().contains("PeerPair"))
+          .toList();
     }
   }
 
