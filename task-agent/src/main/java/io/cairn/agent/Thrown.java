@@ -6,9 +6,11 @@ import io.cairn.process.Daemons;
 import io.cairn.process.SafePhrases;
 import io.cairn.process.ShortLine;
 import io.cairn.process.UrlPasswords;
+import io.cairn.storage.blob.StoreTrouble;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -48,12 +50,19 @@ public final class Thrown {
     private final @Nullable String withoutValues;
     private final String furtherLines;
     private final transient SafePhrases safePhrases;
+    private final @Nullable StoreTrouble trouble;
 
     private ByJob(Throwable original, @Nullable ByJob cause) {
       super(OneLine.of(original), cause, false, true);
       StackTraceElement[] frames = framesOf(original);
       setStackTrace(Arrays.copyOf(frames, Math.min(frames.length, MAX_FRAMES)));
       type = original.getClass().getName();
+      trouble =
+          StoreTrouble.of(original)
+              .or(() -> StoreTrouble.behindS3Message(line()))
+              .or(() -> StoreTrouble.behindHdfsMessage(line()))
+              .or(() -> cause == null ? Optional.empty() : cause.storeTrouble())
+              .orElse(null);
       shortType = nameOf(original);
       furtherLines = message().isEmpty() ? "" : furtherLinesOf(original);
       withoutValues =
@@ -69,6 +78,15 @@ public final class Thrown {
     @Override
     public SafePhrases safePhrases() {
       return safePhrases;
+    }
+
+    /**
+     * Returns the trouble of a store behind this exception or one of its causes. Cairn's own
+     * clients mark it. A client that a job has brought along is known only by the form of its
+     * messages.
+     */
+    public Optional<StoreTrouble> storeTrouble() {
+      return Optional.ofNullable(trouble);
     }
 
     /** Returns the original's class and message, as {@link OneLine} gives them. */

@@ -43,7 +43,7 @@ final class ReportEvents {
       events.add(
           marked(given, status, formatLevel)
               .with(ends ? SalvageWait.OFFERED : SalvageWait.NONE)
-              .withStoreOutage(blamesStore(given, storeIsOut)));
+              .withStoreOutage(blamesStore(given, status, storeIsOut)));
     }
     for (CheckpointComplete ack : report.getAcksList()) {
       events.add(RecordCodec.decode(CheckpointEvent.CheckpointComplete.class, ack));
@@ -77,9 +77,12 @@ final class ReportEvents {
    * for every failure. A job's own client of that store may fail with any text, and no checkpoint
    * could give the job its restarts back.
    */
-  private static boolean blamesStore(JobEvent.TaskStatusUpdate status, boolean storeIsOut) {
+  private static boolean blamesStore(
+      JobEvent.TaskStatusUpdate status, TaskStatusUpdate sent, boolean storeIsOut) {
+    boolean told =
+        sent.hasOfStore() ? sent.getOfStore() : StoreTrouble.namedIn(status.reason()).isPresent();
     return (status.phase() == TaskPhase.FAILED || status.phase() == TaskPhase.DECLINED)
-        && (storeIsOut || StoreTrouble.namedIn(status.reason()).isPresent());
+        && (storeIsOut || told);
   }
 
   /** An agent that cannot use the blob store misses all its files, which proves no damage. */

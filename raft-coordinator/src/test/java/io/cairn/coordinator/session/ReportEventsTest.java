@@ -16,6 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ReportEventsTest {
   @ParameterizedTest
@@ -48,6 +49,19 @@ final class ReportEventsTest {
     assertTrue(blamesStore(TaskPhase.TASK_PHASE_FAILED, "IOException: no", true));
     assertFalse(blamesStore(TaskPhase.TASK_PHASE_FAILED, "IOException: no", false));
     assertFalse(blamesStore(TaskPhase.TASK_PHASE_RUNNING, "", true));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theVerdictOfAnAgentCountsWhateverTheReasonSays(boolean ofStore) {
+    TaskStatusUpdate.Builder status =
+        TaskStatusUpdate.newBuilder()
+            .setJobId(1)
+            .setAttempt(1)
+            .setPhase(TaskPhase.TASK_PHASE_FAILED)
+            .setReason(ofStore ? "IOException: no" : StoreTrouble.UNAVAILABLE.cause())
+            .setOfStore(ofStore);
+    assertEquals(ofStore, event(status, 16).storeOutage());
   }
 
   private static boolean blamesStore(TaskPhase phase, String reason, boolean storeIsOut) {

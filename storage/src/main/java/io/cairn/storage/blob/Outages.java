@@ -43,11 +43,13 @@ final class Outages {
     Optional<StoreTrouble> limit =
         StoreTrouble.behindHdfsMessage(String.valueOf(failure.getMessage()));
     if (limit.isPresent() && failure instanceof BlobRefusedException refusal) {
-      return new BlobRefusedException(refusal, limit.get().cause());
+      return limit.get().marking(new BlobRefusedException(refusal, limit.get().cause()));
     }
     return failure instanceof BlobRefusedException || !isOutage(failure)
         ? failure
-        : new IOException(trouble(failure).cause() + ": " + failure.getMessage(), failure);
+        : trouble(failure)
+            .marking(
+                new IOException(trouble(failure).cause() + ": " + failure.getMessage(), failure));
   }
 
   static boolean isOutage(IOException failure) {

@@ -39,10 +39,11 @@ final class S3Troubles implements ExplainedBlobStore.Troubles {
     if (trouble.isEmpty()) {
       return failure;
     }
-    String cause = (trouble.get() == StoreTrouble.ACCESS_DENIED ? denied : trouble.get()).cause();
+    StoreTrouble found = trouble.get() == StoreTrouble.ACCESS_DENIED ? denied : trouble.get();
+    String cause = found.cause();
     // Callers give up after a few refusals. They should wait for new credentials instead.
     if (failure instanceof BlobRefusedException refused && trouble.get().isDenial()) {
-      return new BlobRefusedException(refused, cause);
+      return found.marking(new BlobRefusedException(refused, cause));
     }
     String message = cause + ": " + failure.getMessage();
     IOException named =
@@ -50,7 +51,7 @@ final class S3Troubles implements ExplainedBlobStore.Troubles {
             ? new AccessDeniedException(null, null, message)
             : new IOException(message);
     named.initCause(failure);
-    return named;
+    return found.marking(named);
   }
 
   /**

@@ -10,8 +10,8 @@ import org.apache.hadoop.security.AccessControlException;
 
 /**
  * The known causes for which a store refuses a request or does not answer, each with its remedy.
- * The message of such a failure begins with its cause. Failures travel between processes as text,
- * so {@link #namedIn} finds the cause again in a text.
+ * The message of such a failure begins with its cause. That is for people. A program asks {@link
+ * #of}, because a job's own exception may have any message.
  */
 public enum StoreTrouble {
   EXPIRED_CREDENTIALS(
@@ -90,7 +90,35 @@ public enum StoreTrouble {
     return this == ARCHIVED || this == DELETION_DENIED || this == ACCESS_DENIED;
   }
 
-  /** Returns the trouble whose cause a text names. */
+  /** Carries a trouble in an exception of any class. */
+  private static final class Mark extends Exception {
+    private static final long serialVersionUID = 1L;
+    private final StoreTrouble trouble;
+
+    Mark(StoreTrouble trouble) {
+      super(trouble.name(), null, false, false);
+      this.trouble = trouble;
+    }
+  }
+
+  /** Records in a failure that this trouble has caused it, and returns the failure. */
+  public <T extends Throwable> T marking(T failure) {
+    failure.addSuppressed(new Mark(this));
+    return failure;
+  }
+
+  /** Returns the trouble with which this very exception is marked. No code of its class runs. */
+  public static Optional<StoreTrouble> of(Throwable failure) {
+    return Arrays.stream(failure.getSuppressed())
+        .filter(Mark.class::isInstance)
+        .map(mark -> ((Mark) mark).trouble)
+        .findFirst();
+  }
+
+  /**
+   * Returns the trouble whose cause a text names. That serves advice, and the reports of releases
+   * before 0.8.0, which have only the text.
+   */
   public static Optional<StoreTrouble> namedIn(String text) {
     return Arrays.stream(values()).filter(trouble -> text.contains(trouble.cause)).findFirst();
   }

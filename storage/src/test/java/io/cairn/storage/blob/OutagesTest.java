@@ -32,6 +32,7 @@ class OutagesTest {
       IOException failure = assertThrows(IOException.class, () -> store.open("f"));
       assertEquals(
           Optional.of(StoreTrouble.UNAVAILABLE), StoreTrouble.namedIn(failure.getMessage()));
+      assertEquals(Optional.of(StoreTrouble.UNAVAILABLE), StoreTrouble.of(failure));
       assertFalse(failure instanceof EOFException, "which a restore takes for a damaged file");
     }
   }

@@ -150,6 +150,7 @@ class S3TroublesTest {
     IOException failure = assertThrows(IOException.class, operation);
     assertTrue(failure.getMessage().startsWith(trouble.cause() + ": "), failure.toString());
     assertEquals(Optional.of(trouble), StoreTrouble.namedIn(failure.toString()));
+    assertEquals(Optional.of(trouble), StoreTrouble.of(failure));
     return failure;
   }
 

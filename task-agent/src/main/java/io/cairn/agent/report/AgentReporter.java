@@ -85,6 +85,7 @@ public final class AgentReporter implements SnapshotReports {
         status(task, TaskPhase.TASK_PHASE_FAILED, damagedCheckpoint)
             .setIncurable(incurable)
             .setFatal(failure.isFatal())
+            .setOfStore(failure.isOfStore())
             .setTrace(PrivateText.plain(trace))
             .addAllTracePublicRanges(PrivateText.publicRanges(trace)),
         failure.markedReason());
@@ -123,7 +124,7 @@ public final class AgentReporter implements SnapshotReports {
   @Override
   public void local(SnapshotId id) {
     history.snapshot(id);
-    report(id, TaskPhase.TASK_PHASE_LOCAL, "");
+    send(status(id, TaskPhase.TASK_PHASE_LOCAL), "");
   }
 
   void aligned(SnapshotId id, TaskSnapshot snapshot) {
@@ -149,12 +150,14 @@ public final class AgentReporter implements SnapshotReports {
   }
 
   @Override
-  public void declined(SnapshotId id, String reason) {
+  public void declined(SnapshotId id, String reason, boolean ofStore) {
     meters.declined();
     // What follows the class of an exception is not Cairn's own text.
     Matcher own = OWN_TEXT.matcher(reason);
     SafePhrases phrases = SafePhrases.of(List.of(own.lookingAt() ? own.group() : ""));
-    report(id, TaskPhase.TASK_PHASE_DECLINED, phrases.plus(SafePhrases.SYSTEM).mark(reason));
+    send(
+        status(id, TaskPhase.TASK_PHASE_DECLINED).setOfStore(ofStore),
+        phrases.plus(SafePhrases.SYSTEM).mark(reason));
   }
 
   private void report(HostedTask task, TaskPhase phase, long checkpointId) {
@@ -171,15 +174,13 @@ public final class AgentReporter implements SnapshotReports {
         .setCheckpointId(checkpointId);
   }
 
-  private void report(SnapshotId id, TaskPhase phase, String markedReason) {
-    send(
-        TaskStatusUpdate.newBuilder()
-            .setJobId(id.jobId())
-            .setAttempt(id.attempt())
-            .setTask(id.task())
-            .setPhase(phase)
-            .setCheckpointId(id.checkpointId()),
-        markedReason);
+  private static TaskStatusUpdate.Builder status(SnapshotId id, TaskPhase phase) {
+    return TaskStatusUpdate.newBuilder()
+        .setJobId(id.jobId())
+        .setAttempt(id.attempt())
+        .setTask(id.task())
+        .setPhase(phase)
+        .setCheckpointId(id.checkpointId());
   }
 
   private void send(TaskStatusUpdate.Builder status, String markedReason) {

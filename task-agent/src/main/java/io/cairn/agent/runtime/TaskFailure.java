@@ -7,6 +7,7 @@ import io.cairn.api.bare.BareFailure;
 import io.cairn.api.files.BrokenLineException;
 import io.cairn.process.PrivateText;
 import io.cairn.process.SafePhrases;
+import io.cairn.storage.blob.StoreTrouble;
 import io.cairn.storage.state.value.IncompatibleStateException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -55,9 +56,12 @@ public record TaskFailure(
   /** Returns the failure for an exception that the job's code has thrown. */
   static TaskFailure of(int task, Throwable thrown, boolean consequence) {
     Thrown.ByJob copy = Thrown.copyOf(thrown);
+    String reason = reasonOf(thrown);
+    // People should see a trouble that only a cause names, and so must a leader of 0.7.0.
+    String trouble = copy.storeTrouble().map(StoreTrouble::cause).orElse("");
     return new TaskFailure(
         task,
-        StoreCause.prefixed(reasonOf(thrown), copy),
+        reason.contains(trouble) ? reason : trouble + ": " + reason,
         copy,
         consequence,
         Thrown.isCausedBy(thrown, IncompatibleStateException.class));
@@ -93,6 +97,11 @@ public record TaskFailure(
     return thrown == null
         ? PrivateText.of(reason, List.of(0, reason.length()))
         : PrivateText.ofError(reason);
+  }
+
+  /** Returns whether a store is to blame. */
+  public boolean isOfStore() {
+    return thrown instanceof Thrown.ByJob copy && copy.storeTrouble().isPresent();
   }
 
   /** Returns the marked stack trace, or an empty string if there is none. */

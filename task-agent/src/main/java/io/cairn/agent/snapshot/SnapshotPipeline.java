@@ -1,6 +1,6 @@
 package io.cairn.agent.snapshot;
 
-import io.cairn.agent.OneLine;
+import io.cairn.agent.Thrown;
 import io.cairn.agent.runtime.TaskSnapshot;
 import io.cairn.agent.uploads.JobAttempts;
 import io.cairn.agent.uploads.JobUploads;
@@ -155,7 +155,7 @@ public final class SnapshotPipeline {
    * keeps running. Any thread may call this method.
    */
   public void declined(SnapshotId id, String reason) {
-    reports.declined(id, reason);
+    reports.declined(id, reason, false);
     workers.execute(() -> local.delete(id));
   }
 
@@ -459,7 +459,8 @@ public final class SnapshotPipeline {
     JobUploads<Reusable> job = jobs.get(id.jobId());
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (job != null && job.failed(id) && !(cause instanceof CancellationException)) {
-      reports.declined(id, what + ": " + (cause == null ? "?" : OneLine.of(cause)));
+      Thrown.ByJob copy = Thrown.copyOf(cause == null ? failure : cause);
+      reports.declined(id, what + ": " + copy.line(), copy.storeTrouble().isPresent());
     }
   }
 }

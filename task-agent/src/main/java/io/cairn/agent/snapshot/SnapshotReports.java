@@ -25,5 +25,5 @@ public interface SnapshotReports {
   void complete(CheckpointComplete ack);
 
   /** Called when a snapshot could not be taken, or can never be uploaded. */
-  void declined(SnapshotId id, String reason);
+  void declined(SnapshotId id, String reason, boolean ofStore);
 }

@@ -134,7 +134,7 @@ class PipelineUploadsTest implements SnapshotReports {
   }
 
   @Override
-  public void declined(SnapshotId id, String reason) {
+  public void declined(SnapshotId id, String reason, boolean ofStore) {
     throw new AssertionError(id + " declined: " + reason);
   }
 }

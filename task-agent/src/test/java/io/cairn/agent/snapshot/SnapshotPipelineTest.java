@@ -194,7 +194,7 @@ class SnapshotPipelineTest {
     }
 
     @Override
-    public void declined(SnapshotId id, String reason) {
+    public void declined(SnapshotId id, String reason, boolean ofStore) {
       throw new AssertionError(id + " declined: " + reason);
     }
   }
