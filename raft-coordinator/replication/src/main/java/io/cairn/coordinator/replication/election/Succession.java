@@ -4,6 +4,8 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import java.util.List;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -19,11 +21,17 @@ public final class Succession {
   /** A handover that has not happened within this time has failed. */
   private static final long HANDOVER_NANOS = TimeUnit.SECONDS.toNanos(15);
 
+  /** More elections in a row than this count as an outage of unknown length. */
+  private static final int TERMS = 64;
+
   private record Note(long term, String reason, long nanos) {}
 
   private volatile @Nullable Note announced;
   private volatile @Nullable Note received;
   private volatile long steppedDownNanos;
+
+  /** When this replica last knew that the leader of each recent term led. */
+  private final ConcurrentNavigableMap<Long, Long> ledNanos = new ConcurrentSkipListMap<>();
 
   /**
    * How a term ended, and how long ago.
@@ -60,12 +68,35 @@ public final class Succession {
         new Note(request.getTerm(), reason.isEmpty() ? "" : reason.get(0).toStringUtf8(), now);
   }
 
-  public void steppedDown(long now) {
+  public void steppedDown(long term, long now) {
     steppedDownNanos = now;
+    led(term, now);
+  }
+
+  /** Notes a sign that a term has a leader. */
+  public void led(long term, long now) {
+    if (ledNanos.put(term, now) == null && ledNanos.size() > TERMS) {
+      ledNanos.pollFirstEntry();
+    }
+  }
+
+  /**
+   * Returns the end of the last term that the log records, or null if this replica has not seen
+   * that term. A later leader whose first entry was never committed has led nothing, so its time
+   * counts as time without a leader.
+   */
+  public @Nullable End end(long loggedTerm, LeaderWatch watch, long now) {
+    if (ledNanos.higherKey(loggedTerm) == null) {
+      return end(watch, now);
+    }
+    Long seen = ledNanos.get(loggedTerm);
+    return seen == null
+        ? null
+        : new End("no longer led, and a successor failed before its first entry", now - seen);
   }
 
   /** Returns the end of the last term that the watch has seen, or null if it has seen none. */
-  public @Nullable End end(LeaderWatch watch, long now) {
+  private @Nullable End end(LeaderWatch watch, long now) {
     Note note = received;
     if (watch.term() == 0) {
       return null;

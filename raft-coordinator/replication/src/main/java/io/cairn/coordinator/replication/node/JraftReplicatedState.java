@@ -157,7 +157,7 @@ public final class JraftReplicatedState implements ReplicatedState {
         new LeaderLookout(
             settings, new NodeId(GROUP, self()), () -> raftAddresses(fsm.members().members()));
     leadership.subscribe(lookout);
-    fsm.explainTermsBy(started -> lookout.explained(started, state(), members().members()));
+    fsm.explainTermsBy(started -> lookout.explained(started, state()));
     fsm.explainHandoversTo(this::explainHandover);
     this.unreadable =
         new UnreadableSnapshot(

@@ -2,7 +2,6 @@ package io.cairn.coordinator.replication.node;
 
 import com.alipay.sofa.jraft.entity.NodeId;
 import com.alipay.sofa.jraft.entity.PeerId;
-import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.Lateness;
 import io.cairn.coordinator.replication.LeadershipListener;
 import io.cairn.coordinator.replication.ReplicationSettings;
@@ -100,6 +99,7 @@ final class LeaderLookout implements LeadershipListener, AutoCloseable {
   /** Records a message from a leader. */
   void heard(long term, String peer) {
     deaths.heard(term, () -> address(peer));
+    succession().led(term, System.nanoTime());
   }
 
   /** Records that this replica has become the leader. */
@@ -110,7 +110,7 @@ final class LeaderLookout implements LeadershipListener, AutoCloseable {
 
   @Override
   public void onLeaderLost(Term term) {
-    succession().steppedDown(System.nanoTime());
+    succession().steppedDown(term.value(), System.nanoTime());
   }
 
   /** Records that the connection of another coordinator has closed. */
@@ -176,17 +176,13 @@ final class LeaderLookout implements LeadershipListener, AutoCloseable {
   }
 
   /** Adds to the first event of this replica's term how the former term ended. */
-  LeaderStarted explained(LeaderStarted started, ClusterState state, List<ClusterMember> members) {
+  LeaderStarted explained(LeaderStarted started, ClusterState state) {
     LeaderChange last = state.members().lastLeader();
     if (last == null || !state.hasLevel(RuleLevel.TIMELINE)) {
       return started;
     }
-    Succession.End end = succession().end(watch, System.nanoTime());
+    Succession.End end = succession().end(last.term(), watch, System.nanoTime());
     String former = last.leader();
-    for (ClusterMember member : members) {
-      // A leader may have ended before the log had its first entry.
-      former = member.raft().equals(deaths.leader().orElse(null)) ? member.id() : former;
-    }
     if (end != null) {
       return new LeaderStarted(
           started.term(),
