@@ -5,6 +5,7 @@ import io.cairn.storage.snapshot.Bytes;
 import io.cairn.storage.state.compaction.CompactionPicker;
 import io.cairn.storage.state.database.ChangelogReplay;
 import io.cairn.storage.state.database.StateDirectories;
+import io.cairn.storage.state.database.StateResources;
 import io.cairn.storage.state.keyed.TimedRows;
 import io.cairn.storage.state.operator.InMemoryOperatorState;
 import io.cairn.storage.state.schema.SchemaRows;
@@ -59,9 +60,9 @@ public final class StateInspector implements AutoCloseable {
    *
    * @param schema the recorded kind and type of the state
    * @param bytes the total size of the state's files
-   * @param estimatedRows RocksDB's estimate of the number of rows
+   * @param rows the number of rows
    */
-  public record Found(String name, String schema, long bytes, long estimatedRows) {}
+  public record Found(String name, String schema, long bytes, long rows) {}
 
   /** A serialized key and its key group. */
   public record FoundKey(int keyGroup, Bytes key) {}
@@ -84,7 +85,7 @@ public final class StateInspector implements AutoCloseable {
     String path = directory.resolve(StateDirectories.DATABASE).toString();
     DBOptions options = new DBOptions();
     try (Options listing = new Options();
-        ColumnFamilyOptions family = new ColumnFamilyOptions()) {
+        ColumnFamilyOptions family = StateResources.optionsForReading()) {
       family.setNumLevels(CompactionPicker.LEVELS);
       List<ColumnFamilyDescriptor> families = new ArrayList<>();
       for (byte[] name : RocksDB.listColumnFamilies(listing, path)) {
@@ -108,11 +109,7 @@ public final class StateInspector implements AutoCloseable {
           continue;
         }
         String name = new String(handle.getName(), StandardCharsets.UTF_8);
-        byte[] row = ("schema/" + name).getBytes(StandardCharsets.UTF_8);
-        byte[] schema = db.get(row);
-        long rows = db.getLongProperty(handle, "rocksdb.estimate-num-keys");
-        String shown = schema == null ? "unknown" : readable(schema);
-        found.add(new Found(name, shown, bytesOf(handle.getName()), rows));
+        found.add(new Found(name, schemaOf(name), bytesOf(handle.getName()), rowsOf(handle)));
       }
       found.sort((a, b) -> a.name().compareTo(b.name()));
       return found;
@@ -155,8 +152,16 @@ public final class StateInspector implements AutoCloseable {
    * record key.
    */
   private boolean isTimed(String state) throws IOException {
-    return states().stream()
-        .anyMatch(found -> found.name().equals(state) && TIMED.matcher(found.schema()).lookingAt());
+    try {
+      return TIMED.matcher(schemaOf(state)).lookingAt();
+    } catch (RocksDBException e) {
+      throw new IOException("cannot read the states: " + e.getMessage(), e);
+    }
+  }
+
+  private String schemaOf(String state) throws RocksDBException {
+    byte[] schema = db.get(("schema/" + state).getBytes(StandardCharsets.UTF_8));
+    return schema == null ? "unknown" : readable(schema);
   }
 
   private ColumnFamilyHandle family(String state) throws IOException {
@@ -171,6 +176,18 @@ public final class StateInspector implements AutoCloseable {
       throw new IOException("cannot read the states: " + e.getMessage(), e);
     }
     throw new IOException("there is no state \"" + state + "\"");
+  }
+
+  /** Counts the rows, because RocksDB's estimate includes each overwritten one. */
+  private long rowsOf(ColumnFamilyHandle family) throws RocksDBException {
+    try (RocksIterator rows = db.newIterator(family)) {
+      long count = 0;
+      for (rows.seekToFirst(); rows.isValid(); rows.next()) {
+        count++;
+      }
+      rows.status();
+      return count;
+    }
   }
 
   private long bytesOf(byte[] family) {

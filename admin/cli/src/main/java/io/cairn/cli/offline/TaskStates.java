@@ -65,8 +65,8 @@ final class TaskStates {
               + found.schema()
               + "  "
               + Words.bytes(found.bytes())
-              + "  about "
-              + found.estimatedRows()
+              + "  "
+              + found.rows()
               + " rows");
     }
   }

@@ -337,4 +337,13 @@ public final class StateResources implements AutoCloseable {
     writeBuffers.close();
     blockCache.close();
   }
+
+  /**
+   * Returns the least options with which the rows of any state can be read. The caller closes them.
+   */
+  public static ColumnFamilyOptions optionsForReading() {
+    Properties lists = new Properties();
+    lists.setProperty("merge_operator", APPENDING);
+    return ColumnFamilyOptions.getColumnFamilyOptionsFromProps(lists);
+  }
 }
