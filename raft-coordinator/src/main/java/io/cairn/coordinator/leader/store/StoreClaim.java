@@ -46,6 +46,7 @@ public final class StoreClaim {
 
   private static final String RUNBOOK = "docs/troubleshooting.md#the-blob-store-is-wrong";
 
+  private static final String RECOVERY = "docs/runbooks.md#everything-is-lost-but-the-blob-store";
   private static final Logger LOG = LoggerFactory.getLogger(StoreClaim.class);
 
   private final ReplicatedState replica;
@@ -235,7 +236,15 @@ public final class StoreClaim {
     }
     String remedy;
     if (kind == Kind.OPEN) {
-      remedy = "give this cluster a root of its own";
+      // That is also what a cluster meets whose coordinators have all lost their disks.
+      return new StoreFit(
+          kind,
+          root,
+          isChanged(),
+          why,
+          "give this cluster a root of its own; if that cluster has lost its coordinators' disks,"
+              + " see "
+              + RECOVERY);
     } else if (isChanged()) {
       remedy = "set blobStore back to " + remembered + ", or copy all of that store";
     } else {
