@@ -12,6 +12,7 @@ import io.cairn.process.config.ConfigException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +63,19 @@ public final class CairnMain implements Runnable {
     CommandLine line = line(args.length == 0 ? "" : args[0]);
     int code = line.execute(args);
     System.out.flush();
+    endHttpClients();
     System.exit(code);
+  }
+
+  /**
+   * An exiting JVM waits 300 ms for threads that are in native code, as the selector of an HTTP
+   * client always is. Before Java 21, only an interrupt closes such a client.
+   */
+  private static void endHttpClients() {
+    Thread[] threads = new Thread[Thread.activeCount()];
+    Arrays.stream(threads, 0, Thread.enumerate(threads))
+        .filter(thread -> thread.getName().endsWith("-SelectorManager"))
+        .forEach(Thread::interrupt);
   }
 
   /** Returns picocli's command-line parser with all subcommands registered, for tests. */

@@ -19,9 +19,8 @@ import java.util.concurrent.TimeUnit;
  * this JVM's Java build and class path. Any other JVM ignores it.
  *
  * <p>Without the archive, a coordinator that is elected for the first time loads about 800 classes
- * from jars while the cluster waits. Short commands do not use the archive, because mapping 80 MB
- * takes as long as loading the few classes that they need. Java 19 and later could write an archive
- * on exit, but that would delay the shutdown by seconds.
+ * from jars while the cluster waits. Commands use the archive too. Java 19 and later could write an
+ * archive on exit, but that would delay the shutdown by seconds.
  *
  * <p>Of the libraries' classes, the archive contains only those listed in {@value
  * ClassList#LIBRARIES}. With all of them it would be 50 % larger, and failover would be no faster.

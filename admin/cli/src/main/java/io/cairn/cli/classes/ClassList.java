@@ -3,6 +3,8 @@ package io.cairn.cli.classes;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.module.ModuleFinder;
+import java.lang.module.ModuleReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.stream.Stream;
 
 /**
  * Lists the classes that go into the JVM's class data sharing archive ({@link ClassArchive}). The
@@ -39,6 +42,7 @@ final class ClassList {
       lines.addAll(Files.readAllLines(own, StandardCharsets.UTF_8));
     }
     lines.addAll(ofLibraries());
+    addHttpClient(lines);
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       Path jar = Path.of(entry);
       if (String.valueOf(jar.getFileName()).matches("cairn-.*\\.jar")) {
@@ -51,6 +55,14 @@ final class ClassList {
       }
     }
     return lines;
+  }
+
+  /** Every command uses the JDK's HTTP client, which the JDK's own list leaves out. */
+  private static void addHttpClient(List<String> lines) throws IOException {
+    try (ModuleReader module = ModuleFinder.ofSystem().find("java.net.http").orElseThrow().open();
+        Stream<String> files = module.list()) {
+      addClasses(files, lines);
+    }
   }
 
   private static void addLambdas(String className, List<String> lines) throws IOException {
@@ -72,11 +84,14 @@ final class ClassList {
 
   private static void addClasses(Path jar, List<String> lines) throws IOException {
     try (JarFile file = new JarFile(jar.toFile())) {
-      file.stream()
-          .map(JarEntry::getName)
-          .filter(name -> name.endsWith(CLASS) && !name.endsWith("-info" + CLASS))
-          .map(name -> name.substring(0, name.length() - CLASS.length()))
-          .forEach(lines::add);
+      addClasses(file.stream().map(JarEntry::getName), lines);
     }
+  }
+
+  private static void addClasses(Stream<String> files, List<String> lines) {
+    files
+        .filter(name -> name.endsWith(CLASS) && !name.endsWith("-info" + CLASS))
+        .map(name -> name.substring(0, name.length() - CLASS.length()))
+        .forEach(lines::add);
   }
 }

@@ -1,11 +1,8 @@
 package io.cairn.process.tls;
 
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.Optional;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 
 /**
  * Creates TLS contexts for short-lived clients such as the CLI. The certificate and key files are
@@ -52,12 +49,6 @@ public final class ClientTls {
    * them would take a tenth of a coordinator's start-up time.
    */
   public static SSLContext unused() {
-    try {
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(new KeyManager[0], new TrustManager[0], null);
-      return context;
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this JDK does not support TLS", e);
-    }
+    return new SSLContext(new NoTls(), null, "none") {};
   }
 }
