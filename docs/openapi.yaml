@@ -78,6 +78,27 @@ paths:
       responses:
         "200": {description: "The leaders that the log records", content: {application/json: {schema: {$ref: "#/components/schemas/Leaders"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /operations:
+    get:
+      operationId: operations
+      x-role: viewer
+      tags: [cluster]
+      summary: List the recent commands that take time, newest first
+      parameters: [{$ref: "#/components/parameters/consistency"}, {$ref: "#/components/parameters/limit"}]
+      responses:
+        "200": {description: "The operations", content: {application/json: {schema: {type: object, required: [operations], properties: {operations: {type: array, items: {$ref: "#/components/schemas/Operation"}}}}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /operations/{id}:
+    parameters: [{name: id, in: path, required: true, description: "The field `operationId` of the answer to the command", schema: {type: integer, minimum: 1}}]
+    get:
+      operationId: operation
+      x-role: viewer
+      tags: [cluster]
+      summary: Show the outcome of a command
+      parameters: [{$ref: "#/components/parameters/consistency"}]
+      responses:
+        "200": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /health:
     get:
       operationId: health
@@ -309,7 +330,7 @@ paths:
       responses:
         "200":
           description: The job's number
-          content: {application/json: {schema: {type: object, required: [jobId], properties: {jobId: {$ref: "#/components/schemas/Id"}, warnings: {$ref: "#/components/schemas/Warnings"}}}}}
+          content: {application/json: {schema: {type: object, required: [jobId], properties: {jobId: {$ref: "#/components/schemas/Id"}, warnings: {$ref: "#/components/schemas/Warnings"}, operationId: {$ref: "#/components/schemas/OperationId"}}}}}
         default: {$ref: "#/components/responses/Problem"}
   /jobs/{job}:
     parameters: [{$ref: "#/components/parameters/job"}]
@@ -359,7 +380,7 @@ paths:
       responses:
         "200":
           description: The upgrade has begun. The job's field `upgrade` shows how it goes on
-          content: {application/json: {schema: {type: object, required: [id], properties: {id: {$ref: "#/components/schemas/Id"}}}}}
+          content: {application/json: {schema: {type: object, required: [id], properties: {id: {$ref: "#/components/schemas/Id"}, operationId: {$ref: "#/components/schemas/OperationId"}}}}}
         default: {$ref: "#/components/responses/Problem"}
   /jobs/{job}/upgrade/withdraw:
     parameters: [{$ref: "#/components/parameters/job"}]
@@ -407,7 +428,7 @@ paths:
       responses:
         "200":
           description: The job that runs the version, which may be a new one. From format level 14 on, its field `upgrade` shows the probation
-          content: {application/json: {schema: {type: object, required: [jobId], properties: {jobId: {$ref: "#/components/schemas/Id"}}}}}
+          content: {application/json: {schema: {type: object, required: [jobId], properties: {jobId: {$ref: "#/components/schemas/Id"}, operationId: {$ref: "#/components/schemas/OperationId"}}}}}
         default: {$ref: "#/components/responses/Problem"}
   /jobs/{job}/rollback/check:
     parameters: [{$ref: "#/components/parameters/job"}]
@@ -600,7 +621,7 @@ paths:
           description: The job's number in this cluster
           content:
             application/json:
-              schema: {type: object, required: [jobId], properties: {jobId: {$ref: "#/components/schemas/Id"}, warnings: {$ref: "#/components/schemas/Warnings"}}}
+              schema: {type: object, required: [jobId], properties: {jobId: {$ref: "#/components/schemas/Id"}, warnings: {$ref: "#/components/schemas/Warnings"}, operationId: {$ref: "#/components/schemas/OperationId"}}}
         default: {$ref: "#/components/responses/Problem"}
   /agents:
     get:
@@ -1423,16 +1444,16 @@ components:
       content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
     Restarted:
       description: The command is committed to the log. A job that had ended runs again under the number `jobId`
-      content: {application/json: {schema: {type: object, properties: {jobId: {$ref: "#/components/schemas/Id"}, warnings: {$ref: "#/components/schemas/Warnings"}}}}}
+      content: {application/json: {schema: {type: object, properties: {jobId: {$ref: "#/components/schemas/Id"}, warnings: {$ref: "#/components/schemas/Warnings"}, operationId: {$ref: "#/components/schemas/OperationId"}}}}}
     Done:
       description: The command is committed to the log
-      content: {application/json: {schema: {type: object}}}
+      content: {application/json: {schema: {type: object, properties: {operationId: {$ref: "#/components/schemas/OperationId"}}}}}
     Change:
       description: 200 means that the change is done. 202 means that it is in progress, so repeat the request with the same body
       content: {application/json: {schema: {type: object, required: [state], properties: {state: {type: string, enum: [DONE, IN_PROGRESS]}}}}}
     CheckpointId:
       description: The id of the checkpoint
-      content: {application/json: {schema: {type: object, required: [checkpointId], properties: {checkpointId: {$ref: "#/components/schemas/Id"}}}}}
+      content: {application/json: {schema: {type: object, required: [checkpointId], properties: {checkpointId: {$ref: "#/components/schemas/Id"}, operationId: {$ref: "#/components/schemas/OperationId"}}}}}
     Deleted:
       description: The number of checkpoints whose files the leader now deletes
       content: {application/json: {schema: {type: object, required: [deleted], properties: {deleted: {$ref: "#/components/schemas/Count"}}}}}
@@ -1458,6 +1479,31 @@ components:
         role: {type: string, enum: [viewer, operator, admin]}
         pools: {type: array, items: {type: string}, description: "The pools to which the role is limited. Absent without a limit"}
     SavepointName: {type: string, pattern: "^[a-z0-9][a-z0-9-]{0,63}$"}
+    OperationId: {type: integer, format: int64, minimum: 1, description: "The operation that has the outcome. Absent if the command takes no time, and below format level 16"}
+    Cause:
+      type: object
+      required: [code]
+      properties:
+        code: {type: string, description: "TASK_FAILED, STORE_OUTAGE, AGENT_LOST, EVICTED, KILLS_AGENTS, CHECKPOINT_ABORTED, DAMAGED_CHECKPOINT, OLD_LOG, USER, MOVED, CHANGE or JOB_ENDED"}
+        agent: {type: string}
+        task: {type: string}
+    Operation:
+      type: object
+      required: [id, kind, status, who, begunAt, reason]
+      properties:
+        id: {$ref: "#/components/schemas/OperationId"}
+        kind: {type: string, enum: [CHECKPOINT, SAVEPOINT, STOP, CANCEL, START, RESTART, RESCALE, UPGRADE, ROLLBACK, MOVE, DRAIN]}
+        status: {type: string, enum: [PENDING, SUCCEEDED, FAILED]}
+        who: {type: string}
+        begunAt: {type: integer, format: int64, description: "In milliseconds since 1970"}
+        endedAt: {type: integer, format: int64}
+        jobId: {type: integer, format: int64, description: "The job that carries it out, which a restart or a rollback may have created"}
+        job: {type: string}
+        agent: {type: string, description: "The agent that is drained"}
+        checkpointId: {type: integer, format: int64, description: "The checkpoint that it takes, or at which the job has stopped or switched"}
+        savepoint: {type: string, description: "That checkpoint's name, if it is a savepoint"}
+        cause: {$ref: "#/components/schemas/Cause"}
+        reason: {type: string, description: "Why it has failed. While it is pending, this is the last setback, if any"}
     Problem:
       type: object
       required: [type, title, status, detail, code]
@@ -2044,6 +2090,8 @@ components:
             dropped: {type: array, items: {type: string}}
             store: {type: string, description: "The root of the other cluster's blob store, if the job was restored from one"}
         since: {type: integer, format: int64, description: "When its state last changed, in milliseconds since 1970; absent when not known"}
+        cause: {$ref: "#/components/schemas/Cause"}
+        deploying: {type: string, description: "The tasks that a DEPLOYING job waits for"}
         waitsFor: {type: string, description: "What the next attempt waits for, and the remedy. It is absent if the attempt is not waiting"}
         pool: {$ref: "#/components/schemas/PoolName"}
         rescale:

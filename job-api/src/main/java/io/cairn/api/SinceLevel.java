@@ -122,5 +122,8 @@ public final class SinceLevel {
    */
   public static final int CRITICAL_PATHS = 16;
 
+  /** The state holds the outcomes of commands, and the codes of causes. */
+  public static final int OUTCOMES = 16;
+
   private SinceLevel() {}
 }

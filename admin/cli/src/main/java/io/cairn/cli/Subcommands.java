@@ -6,6 +6,7 @@ import io.cairn.cli.admin.HealthCommand;
 import io.cairn.cli.admin.JobCommand;
 import io.cairn.cli.admin.LeaderCommand;
 import io.cairn.cli.admin.MemberCommand;
+import io.cairn.cli.admin.OperationCommand;
 import io.cairn.cli.admin.SavepointCommand;
 import io.cairn.cli.checkpoint.CheckpointCommand;
 import io.cairn.cli.classes.PrepareCommand;
@@ -50,6 +51,7 @@ final class Subcommands {
           "status",
           "health",
           "events",
+          "operation",
           "member",
           "leader",
           "job",
@@ -142,6 +144,7 @@ final class Subcommands {
       case "health" -> HealthCommand.class;
       case "member" -> MemberCommand.class;
       case "events" -> EventsCommand.class;
+      case "operation" -> OperationCommand.class;
       case "leader" -> LeaderCommand.class;
       case "job" -> JobCommand.class;
       case "flink" -> FlinkCommand.class;

@@ -23,7 +23,6 @@ import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.admin.answer.TimelineInfo;
 import java.io.FileNotFoundException;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,12 +75,12 @@ public final class AdminClient {
    * @throws IllegalArgumentException if there is no address, or an address is invalid
    */
   public static AdminClient of(List<String> coordinators) {
-    return of(checked(coordinators), false, Optional.empty(), new Network() {});
+    return of(Scheme.checked(coordinators), false, Optional.empty(), new Network() {});
   }
 
   /** Works like {@link #of(List)}, but with HTTPS. */
   public static AdminClient of(List<String> coordinators, SSLContext tls) {
-    return of(checked(coordinators), true, Optional.of(tls), new Network() {});
+    return of(Scheme.checked(coordinators), true, Optional.of(tls), new Network() {});
   }
 
   /**
@@ -94,7 +93,7 @@ public final class AdminClient {
     if (coordinators.isEmpty()) {
       throw new IllegalArgumentException("no coordinator address is given");
     }
-    List<String> addresses = coordinators.stream().map(AdminClient::withoutScheme).toList();
+    List<String> addresses = coordinators.stream().map(Scheme::withoutScheme).toList();
     boolean saysPlain = !addresses.equals(coordinators);
     if (https && saysPlain) {
       throw new IllegalArgumentException("an http:// address cannot be combined with TLS");
@@ -110,29 +109,6 @@ public final class AdminClient {
             Duration.ZERO);
     String who = System.getProperty("user.name", "unknown");
     return new AdminClient(new Calls(transport, false, who, Optional.empty(), Optional.empty()));
-  }
-
-  private static String withoutScheme(String address) {
-    return address.startsWith(Scheme.PLAIN_PREFIX)
-        ? address.substring(Scheme.PLAIN_PREFIX.length())
-        : address;
-  }
-
-  private static List<String> checked(List<String> coordinators) {
-    for (String given : coordinators) {
-      String address = withoutScheme(given);
-      String wrong = "'" + address + "' should be host:port, as in c1:7301";
-      try {
-        URI uri = new URI("http://" + address);
-        if (!address.equals(uri.getHost() + ":" + uri.getPort() + uri.getRawPath())
-            || address.endsWith("/")) {
-          throw new IllegalArgumentException(wrong);
-        }
-      } catch (URISyntaxException e) {
-        throw new IllegalArgumentException(wrong, e);
-      }
-    }
-    return coordinators;
   }
 
   private AdminClient with(Transport transport) {
@@ -270,6 +246,11 @@ public final class AdminClient {
   /** Returns the rare events of the cluster that match a filter. */
   public TimelineInfo timeline(TimelineFilter filter) throws InterruptedException {
     return calls.get("timeline" + filter.query(), TimelineInfo.class);
+  }
+
+  /** Returns the routes for the outcomes of commands that take time. */
+  public OperationsClient operations() {
+    return new OperationsClient(calls);
   }
 
   /** Returns the agents, including the lost ones. */

@@ -32,8 +32,8 @@ import java.util.regex.Pattern;
 
 /**
  * The routes about one job. {@link AdminClient} creates an instance, and says how calls fail. A
- * command returns when the cluster has accepted it, and the job then follows. This class is
- * thread-safe.
+ * command returns when the cluster has accepted it, and {@link OperationsClient#await} waits for
+ * its outcome. This class is thread-safe.
  */
 public final class JobClient {
   private static final Pattern PREFIX = Pattern.compile("(id|name):");
@@ -193,7 +193,7 @@ public final class JobClient {
     return command("/move", body);
   }
 
-  /** Restarts the job from its newest checkpoint. A failed or cancelled job gets a new id. */
+  /** Restarts the job from its newest checkpoint. A job that has ended gets a new id. */
   public Accepted.Job restart() throws InterruptedException {
     return post("/restart", calls.signedBody(), Accepted.Job.class);
   }

@@ -1,7 +1,10 @@
 package io.cairn.admin;
 
 import java.net.InetAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.UnknownHostException;
+import java.util.List;
 
 /** How a client reaches the coordinators, which decides where it may send a token. */
 enum Scheme {
@@ -35,5 +38,26 @@ enum Scheme {
     return ("your token would travel to %s in plain text; use TLS (cairn: --authorities FILE, or an"
             + " https:// address), or write http://%1$s if the cluster has none")
         .formatted(address);
+  }
+
+  static String withoutScheme(String address) {
+    return address.startsWith(PLAIN_PREFIX) ? address.substring(PLAIN_PREFIX.length()) : address;
+  }
+
+  static List<String> checked(List<String> coordinators) {
+    for (String given : coordinators) {
+      String address = withoutScheme(given);
+      String wrong = "'" + address + "' should be host:port, as in c1:7301";
+      try {
+        URI uri = new URI("http://" + address);
+        if (!address.equals(uri.getHost() + ":" + uri.getPort() + uri.getRawPath())
+            || address.endsWith("/")) {
+          throw new IllegalArgumentException(wrong);
+        }
+      } catch (URISyntaxException e) {
+        throw new IllegalArgumentException(wrong, e);
+      }
+    }
+    return coordinators;
   }
 }

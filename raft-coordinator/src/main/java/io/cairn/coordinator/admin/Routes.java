@@ -135,6 +135,8 @@ final class Routes {
     add(VIEWER, "GET cluster", of.reads::cluster);
     add(VIEWER, "GET leaders", of.reads::leaders);
     add(VIEWER, "GET timeline", of.reads::timeline);
+    add(VIEWER, "GET operations", of.reads::operations);
+    add(VIEWER, "GET operations/*", of.reads::operation);
     add(VIEWER, "GET agents", call -> of.reads.agents(call, leader));
     add(VIEWER, "GET pools", of.reads::pools);
     add(VIEWER, "GET jobs", of.reads::jobs);

@@ -1,10 +1,12 @@
 package io.cairn.coordinator.alarm;
 
 import io.cairn.coordinator.cluster.Ages;
+import io.cairn.coordinator.progress.OpeningTasks;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.snapshot.SegmentSet;
 import io.cairn.coordinator.protocol.value.Attempt;
+import io.cairn.coordinator.state.failure.Failure;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.AgentStatus;
 import io.cairn.coordinator.state.model.ClusterState;
@@ -238,20 +240,28 @@ public final class StateAlarms {
     return counts ? checkpoints : otherwise;
   }
 
+  /** The alarm is as old as the failure that repeats, and not as the job's latest status. */
+  private static Alarm looping(JobState job, long failures, String what) {
+    Alarm alarm = critical(job, AlarmKind.JOB_KEEPS_FAILING, what);
+    List<Failure> groups = job.counters().history().groups();
+    // A group with more failures than this loop has had also holds some of long ago.
+    return groups.isEmpty() || groups.get(0).count() > failures
+        ? alarm
+        : alarm.since(groups.get(0).firstWallMillis());
+  }
+
   private Optional<Alarm> keepsFailing(JobState job) {
     int inRow = job.budget().failuresInRow();
     if (inRow >= FAILURES) {
       String what = "failed " + inRow + " times since its last checkpoint";
-      return Optional.of(blamingNewCode(job, critical(job, AlarmKind.JOB_KEEPS_FAILING, what)));
+      return Optional.of(blamingNewCode(job, looping(job, inRow, what)));
     }
     long recent = recentAttempts(job) - 1;
     if (recent < FAILURES || job.reason().isEmpty()) {
       return Optional.empty();
     }
     Alarm alarm =
-        blamingNewCode(
-            job,
-            critical(job, AlarmKind.JOB_KEEPS_FAILING, "failed " + recent + " times in a minute"));
+        blamingNewCode(job, looping(job, recent, "failed " + recent + " times in a minute"));
     long runs = ages.ofStatus(job);
     // If the current attempt has already run longer than the recent ones did on average, the job
     // may have recovered. The alarm is then only a warning.
@@ -305,13 +315,23 @@ public final class StateAlarms {
     if (failing.isPresent()) {
       return failing.get();
     }
-    Alarm alarm = critical(job, AlarmKind.JOB_NOT_RUNNING, "is " + job.status());
+    Alarm alarm =
+        awaitingTasks(job, critical(job, AlarmKind.JOB_NOT_RUNNING, "is " + job.status()));
     if (ages.ofStatus(job) > NOT_RUNNING_MILLIS) {
       return alarm;
     }
     // A single restart causes only a warning. But several restarts in a row keep checkpoints from
     // completing, and the alarm about the checkpoints is then critical.
     return worse(job, Optional.of(alarm.lessened())).orElse(alarm);
+  }
+
+  /** A job that is deployed waits for its tasks, whatever has ended its last attempt. */
+  private Alarm awaitingTasks(JobState job, Alarm alarm) {
+    return ages.ofStatus(job) > NOT_RUNNING_MILLIS
+        ? OpeningTasks.of(job)
+            .map(tasks -> alarm.becauseAtLength(tasks).next("cairn job logs " + job.spec().name()))
+            .orElse(alarm)
+        : alarm;
   }
 
   /** Names the way back if the job has got new code lately, and no better cure is known. */

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.sickness;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.failure.Failure;
 import io.cairn.coordinator.state.member.Exclusion;
@@ -29,6 +30,13 @@ public final class FailurePlaces {
 
   private FailurePlaces() {}
 
+  /** The history of an older format level has only the text. */
+  private static boolean isOfStore(ClusterState state, Failure group) {
+    return state.hasLevel(SinceLevel.OUTCOMES)
+        ? group.storeOutage()
+        : StoreTrouble.namedIn(group.reason()).isPresent();
+  }
+
   /** Returns the recent failures of the job that an agent may have caused. */
   public static List<Evidence.Failures> of(ClusterState state, JobState job) {
     List<Evidence.Failures> all = new ArrayList<>();
@@ -36,7 +44,7 @@ public final class FailurePlaces {
       // A task that has only lost contact with another one has no stack trace.
       if (age(state, group.last()) > RECENT_MILLIS
           || group.trace().isEmpty()
-          || StoreTrouble.namedIn(group.reason()).isPresent()) {
+          || isOfStore(state, group)) {
         continue;
       }
       List<String> places =

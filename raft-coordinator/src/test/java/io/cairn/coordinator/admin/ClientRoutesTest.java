@@ -73,6 +73,7 @@ class ClientRoutesTest {
 
       callAll(client.job(job), arguments);
       callAll(client.diagnostics(), arguments);
+      callAll(client.operations(), arguments);
       callAll(client, arguments);
 
       assertEquals(List.of(), notUnderstood);

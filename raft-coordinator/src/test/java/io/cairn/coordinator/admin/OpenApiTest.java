@@ -146,6 +146,19 @@ class OpenApiTest {
   }
 
   @Test
+  void theAnswerToACommandNamesItsOperation() throws Exception {
+    admin.run(1);
+    admin.replica.applyAsOther(List.of(new MemberEvent.FormatRaised(FormatLevel.NEWEST)));
+    AdminFixture.Answer accepted = byPerson("jobs/1/restart");
+    valid("post", "/jobs/{job}/restart", accepted);
+    String path = "operations/" + JSON.readTree(accepted.text()).required("operationId");
+    valid("get", "/operations/{id}", admin.get(path));
+    assertTrue(admin.get(path).text().contains("PENDING"), admin.get(path).text());
+    valid("get", "/operations", admin.get("operations"));
+    assertEquals(404, admin.get("operations/999").status());
+  }
+
+  @Test
   void poolsAreAsDescribed() throws Exception {
     long job = admin.run(1);
     admin.replica.applyAsOther(List.of(new MemberEvent.FormatRaised(RuleLevel.POOLS)));

@@ -11,6 +11,7 @@ import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.Samples;
 import io.cairn.coordinator.state.Scenario;
+import io.cairn.coordinator.state.SeveralJobs;
 import io.cairn.coordinator.state.event.AgentEvent;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.model.JobSpec;
@@ -183,7 +184,10 @@ class StateAlarmsTest {
   @Test
   void aJobThatDoesNotRunIsCriticalAfterTenSeconds() {
     assertEquals("warning orders: is DEPLOYING; ", after(10, Scenario.deploying(JOB)));
-    assertEquals("critical orders: is DEPLOYING; ", after(11, Scenario.deploying(JOB)));
+    assertEquals(
+        "critical orders: is DEPLOYING; it waits for read/0 on a1, count/0 on a1, write/0 on a1 to"
+            + " load the code and open",
+        after(11, Scenario.deploying(JOB)));
   }
 
   @Test
@@ -329,5 +333,17 @@ class StateAlarmsTest {
             + scenario.state().agent(lost).dataPort()
             + "\nwarning a2: takes no new tasks; drained by ada",
         after(1, scenario));
+  }
+
+  @Test
+  void aJobThatStaysDeployingNamesTheTasksThatItWaitsFor() {
+    SeveralJobs cluster = SeveralJobs.withAgents(4).submit(JOB).start("orders", "a1");
+    cluster
+        .then(cluster.report("orders", 0, TaskPhase.RUNNING, 0))
+        .then(cluster.report("orders", 2, TaskPhase.RUNNING, 0));
+    Ages later = Ages.first(cluster.state()).at(cluster.state(), 60_000);
+    assertEquals(
+        "it waits for " + JOB.graph().taskName(1) + " on a1 to load the code and open",
+        StateAlarms.of(cluster.state(), later).get(0).why());
   }
 }

@@ -170,7 +170,7 @@ class CoordinatorTest {
           });
       for (int member = 0; member < 3; member++) {
         HttpResponse<String> answer = call(member, "POST", "jobs", JOB);
-        assertEquals("{\"jobId\":1}", answer.body());
+        assertEquals("{\"jobId\":1,\"operationId\":1}", answer.body());
         assertTrue(call(member, "GET", "jobs/flights", "").body().contains("SUBMITTED"));
       }
       assertSameMetricsEverywhere();

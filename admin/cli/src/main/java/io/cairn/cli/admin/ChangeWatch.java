@@ -3,6 +3,7 @@ package io.cairn.cli.admin;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.MoveInfo;
+import io.cairn.admin.answer.OperationInfo;
 import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
 import java.time.Duration;
@@ -10,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,15 +100,37 @@ record ChangeWatch(AdminClient client, int timeoutSeconds, Consumer<String> prog
   }
 
   /** Waits until the job meets a condition, and returns it. */
-  JobInfo until(long id, Predicate<JobInfo> done) throws InterruptedException {
+  JobInfo until(long id, Condition done) throws InterruptedException {
+    return until(id, done, ChangeWatch::step);
+  }
+
+  /** Waits for the outcome of a rescale, and returns why it has failed, if it has. */
+  Optional<String> rescaled(JobInfo before, long operation) throws InterruptedException {
+    if (operation != 0) {
+      until(before.id(), job -> !client.operations().get(operation).pending(), job -> "");
+      return Optional.of(client.operations().get(operation))
+          .filter(ended -> !ended.succeeded())
+          .map(OperationInfo::reason);
+    }
+    // Below format level 16, only a new reason shows that a rescale was given up.
+    JobInfo after = until(before.id(), job -> job.rescale() == null, job -> "");
+    return Optional.of(after.reason())
+        .filter(
+            any ->
+                after.parallelism().equals(before.parallelism())
+                    && after.reasonAt() != before.reasonAt());
+  }
+
+  private JobInfo until(long id, Condition done, Function<JobInfo, String> steps)
+      throws InterruptedException {
     CopyWatch copying = new CopyWatch(timeoutSeconds, System::nanoTime, progress);
     String shown = "";
     while (true) {
       JobInfo job = client.job(id).info();
-      if (done.test(job)) {
+      if (done.holds(job)) {
         return job;
       }
-      String step = step(job);
+      String step = steps.apply(job);
       if (!step.equals(shown)) {
         shown = step;
         progress.accept(step);
@@ -118,7 +141,8 @@ record ChangeWatch(AdminClient client, int timeoutSeconds, Consumer<String> prog
         throw new CliException(
             ExitCode.FAILED,
             "no progress for %d s (%s); the cluster goes on, see 'cairn job show %s'"
-                .formatted(timeoutSeconds, step, job.name()));
+                .formatted(
+                    timeoutSeconds, step.isEmpty() ? "it is " + job.state() : step, job.name()));
       }
       if (move != null && move.missingBytes() > 0) {
         copying.show(CopyLines.move(move));

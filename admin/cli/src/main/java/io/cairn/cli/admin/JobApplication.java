@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -234,13 +235,14 @@ final class JobApplication {
     Map<String, Integer> wanted = WantedParallelism.of(change.graph());
     Map<String, Integer> changed = new TreeMap<>(wanted);
     changed.entrySet().removeAll(before.parallelism().entrySet());
-    client.job(before.id()).rescale(changed);
+    long operation = client.job(before.id()).rescale(changed).operationId();
     if (options.waits()) {
-      JobInfo job = watch.settled(before.id());
-      if (!job.parallelism().equals(wanted)) {
+      Optional<String> failure = watch.rescaled(before, operation);
+      if (failure.isPresent()) {
         throw new CliException(
-            ExitCode.FAILED, "the job keeps its old parallelism: " + job.reason());
+            ExitCode.FAILED, "the job keeps its old parallelism: " + failure.get());
       }
+      JobInfo job = watch.settled(before.id());
       if (job.hasEnded() && !client.job(job.id()).definition().inputEnded()) {
         throw new CliException(
             ExitCode.FAILED,

@@ -2,6 +2,7 @@ package io.cairn.cli.admin;
 
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.JobClient;
+import io.cairn.admin.answer.Accepted;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.CliException;
 import io.cairn.cli.client.AdminOptions;
@@ -105,7 +106,8 @@ public final class JobCommand implements Runnable {
               fallbackValue = "",
               description = "The name of the savepoint (default: savepoint-ID).")
           @Nullable String typedSavepoint,
-      @Mixin Confirmation confirmation)
+      @Mixin Confirmation confirmation,
+      @Mixin OutcomeOption outcome)
       throws InterruptedException {
     CommandLine stop = spec.subcommands().getOrDefault("stop", spec.commandLine());
     StopArguments words = StopArguments.of(stop, typedJob, typedSavepoint);
@@ -129,16 +131,15 @@ public final class JobCommand implements Runnable {
     String cost = without.drain ? "No job can continue a drained one." : "";
     confirmation.require(spec, (cost + " Tell " + job + " to " + message + "?").strip());
     String name = Objects.requireNonNullElse(savepoint, "");
-    admin.show(
-        spec,
+    Accepted answer =
         admin.askJob(
             job,
             client ->
                 without.cancel
                     ? client.cancel()
-                    : without.drain ? client.drain() : client.stopWithSavepoint(name)),
-        answer -> List.of("told " + job + " to " + message));
-    return ExitCode.OK;
+                    : without.drain ? client.drain() : client.stopWithSavepoint(name));
+    return outcome.show(
+        admin, spec, answer, answer.operationId(), List.of("told " + job + " to " + message));
   }
 
   /** The options of {@code job stop} that take no savepoint. */

@@ -1,22 +1,21 @@
 package io.cairn.cli.admin;
 
-import io.cairn.admin.AdminException;
 import io.cairn.admin.JobClient;
 import io.cairn.admin.answer.Accepted;
-import io.cairn.admin.answer.GraphInfo;
 import io.cairn.admin.answer.JobInfo;
-import io.cairn.admin.answer.MoveInfo;
 import io.cairn.cli.CliException;
 import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.client.Confirmation;
 import io.cairn.cli.client.WaitOption;
+import io.cairn.cli.wanted.Deployments;
 import io.cairn.process.ExitCode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,7 +48,6 @@ import picocli.CommandLine.Spec;
     },
     mixinStandardHelpOptions = true)
 final class JobRescaleCommand implements Callable<Integer> {
-  private static final long POLL_MILLIS = 200;
 
   @Mixin private AdminOptions admin = new AdminOptions();
   @Mixin private WaitOption wait = new WaitOption();
@@ -85,67 +83,28 @@ final class JobRescaleCommand implements Callable<Integer> {
     }
     OptionalInt others = parallelism == null ? OptionalInt.empty() : OptionalInt.of(parallelism);
     JobInfo before = admin.askJob(job, JobClient::info);
-    if (!isAsWanted(before.operators())) {
-      StateLoss.announce(spec, confirmation, "the rescale", List.of(before));
-    }
+    StateLoss.announce(spec, confirmation, "the rescale", List.of(before));
     Accepted answer = admin.askJob(job, client -> client.rescale(others, operators));
     if (noWait) {
       admin.show(spec, answer, a -> List.of("told " + job + " to rescale"));
       return ExitCode.OK;
     }
-    JobInfo done = admin.askJob(job, this::await);
-    boolean asWanted = isAsWanted(done.operators());
-    admin.show(spec, done, a -> lines(a, asWanted));
-    return asWanted ? ExitCode.OK : ExitCode.FAILED;
-  }
-
-  private static List<String> lines(JobInfo job, boolean asWanted) {
-    List<String> lines = new ArrayList<>(List.of(JobShowCommand.summary(job)));
-    if (!asWanted) {
-      lines.add("reason: " + job.reason());
-    }
-    return lines;
-  }
-
-  private boolean isAsWanted(List<GraphInfo.Operator> all) {
-    for (GraphInfo.Operator operator : all) {
-      int now = operator.parallelism();
-      int others = parallelism == null || operator.fixed() ? now : parallelism;
-      if (now != operators.getOrDefault(operator.id(), others)) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private JobInfo await(JobClient client) throws InterruptedException {
-    CopyWatch watch =
-        new CopyWatch(wait.seconds(), System::nanoTime, CopyWatch.standardError(spec));
-    while (true) {
-      JobInfo now = client.info();
-      String state = now.state();
-      boolean moving = state.equals("RESTARTING") || state.equals("DEPLOYING");
-      if (now.rescale() == null && !moving) {
-        return now;
-      }
-      MoveInfo move = now.move();
-      String copying = move == null ? "" : CopyLines.move(move);
-      if (watch.isOverdue(move == null ? 0 : move.missingBytes())) {
-        throw new AdminException(
-            job
-                + " has not finished rescaling after "
-                + wait.seconds()
-                + " s without progress; its state is "
-                + state
-                + (copying.isEmpty() ? "" : "; " + copying)
-                + "; the rescale continues, see 'cairn job show "
-                + job
-                + "'");
-      }
-      if (!copying.isEmpty()) {
-        watch.show(copying);
-      }
-      Thread.sleep(POLL_MILLIS);
-    }
+    Optional<String> failure =
+        admin.ask(
+            client ->
+                new ChangeWatch(
+                        client.retryingFor(Deployments.PATIENCE),
+                        wait.seconds(),
+                        CopyWatch.standardError(spec))
+                    .rescaled(before, answer.operationId()));
+    admin.show(
+        spec,
+        admin.askJob(job, JobClient::info),
+        done ->
+            Stream.concat(
+                    Stream.of(JobShowCommand.summary(done)),
+                    failure.map("reason: "::concat).stream())
+                .toList());
+    return failure.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
   }
 }

@@ -92,6 +92,9 @@ final class JobShowCommand implements Callable<Integer> {
     if (job.waitsFor() != null) {
       lines.add("waits: " + job.waitsFor());
     }
+    if (job.deploying() != null) {
+      lines.add("deploying: " + job.deploying());
+    }
     JobInfo.Origin origin = job.origin();
     if (origin != null) {
       lines.add("began from checkpoint " + origin.checkpointId() + " of job-" + origin.jobId());

@@ -26,10 +26,9 @@ final class JobVerbs {
       description = {
         "Restart a job at once from its newest completed checkpoint.",
         "",
-        "The input since that checkpoint is processed again. A job that has FAILED or was"
-            + " cancelled runs again under a new id, with its code, arguments and settings. To"
-            + " continue a job that has ended in any other way, use 'job submit' with the same"
-            + " name.",
+        "The input since that checkpoint is processed again. A job that has FAILED, or was"
+            + " cancelled or stopped with a savepoint, runs again under a new id, with its code,"
+            + " arguments and settings.",
         "",
         "A job is HELD if its newest checkpoint is damaged. Either repair the checkpoint"
             + " and restart the job, or use --from to give up the newer checkpoints. With --from,"
@@ -51,6 +50,8 @@ final class JobVerbs {
 
     @Parameters(paramLabel = "JOB", description = "The job's name or id.")
     private String job = "";
+
+    @Mixin private OutcomeOption outcome = new OutcomeOption();
 
     @Option(
         names = "--from",
@@ -98,8 +99,7 @@ final class JobVerbs {
       Accepted.Job answer = admin.askJob(target, this::restart);
       AdminOptions.warn(spec, answer.warnings());
       if (answer.jobId() == 0) {
-        admin.show(spec, answer, restarted -> List.of(message));
-        return ExitCode.OK;
+        return outcome.show(admin, spec, answer, answer.operationId(), List.of(message));
       }
       String id = "job-" + answer.jobId();
       admin.show(spec, answer, begun -> List.of(job + " begins again as " + id));

@@ -56,23 +56,24 @@ public final class SavepointCommand implements Runnable {
               description =
                   "The savepoint's name: lower-case letters, digits and '-' (default:"
                       + " savepoint-ID).")
-          @Nullable String name)
+          @Nullable String name,
+      @Mixin OutcomeOption outcome)
       throws InterruptedException {
     Accepted.Checkpoint answer =
         admin.askJob(job, client -> client.createSavepoint(name == null ? "" : name));
-    admin.show(
+    return outcome.show(
+        admin,
         spec,
         answer,
-        a ->
-            List.of(
-                "savepoint "
-                    + (name != null ? name : "savepoint-" + a.checkpointId())
-                    + " of "
-                    + job
-                    + " is being taken as checkpoint "
-                    + a.checkpointId(),
-                "see 'cairn savepoint list " + job + "'"));
-    return ExitCode.OK;
+        answer.operationId(),
+        List.of(
+            "savepoint "
+                + (name != null ? name : "savepoint-" + answer.checkpointId())
+                + " of "
+                + job
+                + " is being taken as checkpoint "
+                + answer.checkpointId(),
+            "see 'cairn savepoint list " + job + "'"));
   }
 
   @Command(

@@ -21,6 +21,7 @@ import picocli.CommandLine;
 @Tag("slow")
 class JobVerbsTest {
   private static final String PATH = "/api/v1/jobs/count";
+  private static final String OPERATION = "GET /api/v1/operations/5";
   private static final String JOB =
       """
       {"id":7,"name":"count","state":"RUNNING","attempt":2,"tasks":6,"runningTasks":6,"restarts":0,
@@ -41,7 +42,9 @@ class JobVerbsTest {
     api =
         new RecordedApi()
             .record("GET " + PATH, 200, JOB.replace("REASON", ""))
-            .record("POST " + PATH + "/rescale", 200, "{}")
+            .record("GET /api/v1/jobs/7", 200, JOB.replace("REASON", ""))
+            .record("POST " + PATH + "/rescale", 200, "{\"operationId\":5}")
+            .record(OPERATION, 200, "{\"status\":\"SUCCEEDED\"}")
             .record("POST " + PATH + "/restart", 200, "{}")
             .record("POST " + PATH + "/bad-records", 200, "{}")
             .record(
@@ -78,7 +81,24 @@ class JobVerbsTest {
 
   @Test
   void aRescaleThatWasTakenBackEndsWithOneAndTheReason() {
-    api.record("GET " + PATH, 200, JOB.replace("REASON", "not rescaled, for a reason"));
+    api.recordInTurn(
+        OPERATION,
+        "{\"status\":\"PENDING\"}",
+        "{\"status\":\"FAILED\",\"reason\":\"not rescaled, for a reason\"}");
+    assertTakenBack();
+  }
+
+  @Test
+  void aClusterWithoutOperationsShowsThatByANewReason() {
+    api.record("POST " + PATH + "/rescale", 200, "{}");
+    api.record(
+        "GET /api/v1/jobs/7",
+        200,
+        JOB.replace("REASON\"", "not rescaled, for a reason\",\"reasonAt\":5"));
+    assertTakenBack();
+  }
+
+  private void assertTakenBack() {
     assertEquals(ExitCode.FAILED, run("job", "rescale", "count", "--parallelism", "8"));
     assertTrue(out.toString().contains("reason: not rescaled, for a reason"), out.toString());
   }

@@ -146,9 +146,9 @@ class StandbyCommandsTest {
   void aRescaleOutlastsItsTimeoutWhileTheCopyingAdvances() {
     String rescale = "\"rescale\":{\"phase\":\"CUT\"},";
     api.record("POST /api/v1/jobs/count/rescale", 200, "{}");
+    api.record("GET /api/v1/jobs/count", 200, job("RUNNING", "\"reason\":\"\""));
     api.recordInTurn(
-        "GET /api/v1/jobs/count",
-        job("RUNNING", "\"reason\":\"\""),
+        "GET /api/v1/jobs/7",
         job("RUNNING", rescale + MOVE),
         job("RUNNING", rescale + MOVE.replace("256", "128")),
         job("RUNNING", "\"reason\":\"\""));

@@ -5,9 +5,14 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 
-/** The answer to a command. The nested records are the answers that say more than yes. */
+/**
+ * The answer to a command. The nested records are the answers that say more than yes.
+ *
+ * @param operationId the {@linkplain OperationInfo operation} that has the command's outcome. It is
+ *     0 if the command takes no time, or if the cluster has not reached format level 16
+ */
 @JsonInclude(NON_NULL)
-public record Accepted() {
+public record Accepted(@JsonInclude(JsonInclude.Include.NON_DEFAULT) long operationId) {
   /**
    * A job that was submitted, restored or restarted.
    *
@@ -16,10 +21,13 @@ public record Accepted() {
    *     settings that it lacks
    */
   public record Job(
-      long jobId, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {}
+      long jobId,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long operationId) {}
 
   /** The id of a checkpoint or savepoint. */
-  public record Checkpoint(long checkpointId) {}
+  public record Checkpoint(
+      long checkpointId, @JsonInclude(JsonInclude.Include.NON_DEFAULT) long operationId) {}
 
   /** The number of checkpoints whose files the leader now deletes. */
   public record Deletion(long deleted) {}
@@ -28,7 +36,7 @@ public record Accepted() {
   public record Settings(long changeId) {}
 
   /** The id of an upgrade. */
-  public record Upgrade(long id) {}
+  public record Upgrade(long id, @JsonInclude(JsonInclude.Include.NON_DEFAULT) long operationId) {}
 
   /** The hash under which a jar is stored. */
   public record Upload(String sha256) {}

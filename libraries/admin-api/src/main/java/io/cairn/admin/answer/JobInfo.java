@@ -23,10 +23,12 @@ import org.jspecify.annotations.Nullable;
  * @param runningTasks the number of tasks that have reported RUNNING
  * @param reason why the job last failed, restarted or ended; empty if none of this has happened.
  *     The text is kept when the job runs again
+ * @param cause the code of {@code reason}; absent if it is unknown
  * @param failing present while a failure keeps the job from working
  * @param failures the recent failures, beginning with the last; only in the answer about a single
  *     job
  * @param waitsFor what the next attempt waits for, and the remedy; absent if it waits for nothing
+ * @param deploying the tasks that the job waits for; present while it is DEPLOYING
  * @param lastCompleted the newest completed checkpoint, or 0 if there is none
  * @param lastCompletedAt when that checkpoint completed, in milliseconds since 1970; absent if
  *     there is none
@@ -68,9 +70,11 @@ public record JobInfo(
     long restarts,
     String reason,
     @JsonInclude(NON_DEFAULT) long reasonAt,
+    @JsonInclude(NON_NULL) @Nullable CauseInfo cause,
     @JsonInclude(NON_NULL) FailureInfo.@Nullable Failing failing,
     @JsonInclude(NON_EMPTY) List<FailureInfo> failures,
     @JsonInclude(NON_NULL) @Nullable String waitsFor,
+    @JsonInclude(NON_NULL) @Nullable String deploying,
     long lastCompleted,
     @JsonInclude(NON_NULL) @Nullable Long lastCompletedAt,
     List<Long> running,

@@ -9,6 +9,9 @@ public final class Listing {
   /** The answer of {@code GET /agents}. */
   public record Agents(List<AgentInfo> agents) {}
 
+  /** The answer of {@code GET /operations}. */
+  public record Operations(List<OperationInfo> operations) {}
+
   /** The answer of {@code GET /pools}. */
   public record AllPools(List<PoolInfo> pools) {}
 

@@ -12,6 +12,7 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.ForgottenName;
 import io.cairn.coordinator.state.model.History;
 import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.Operations;
 import io.cairn.coordinator.state.model.RequestLog;
 import io.cairn.coordinator.state.model.Timeline;
 import io.cairn.coordinator.state.model.TimelineEntry;
@@ -123,7 +124,8 @@ final class SnapshotReader {
         start.oldLog(),
         timeline,
         List.copyOf(start.kills()),
-        start.clockJump());
+        start.clockJump(),
+        Operations.of(start.operations()));
   }
 
   private void begin(SnapshotRecords.Header first) throws NewerFormatException {

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.codec;
 
 import com.google.protobuf.CodedInputStream;
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.protocol.snapshot.TaskProgress;
@@ -16,6 +17,7 @@ import io.cairn.coordinator.state.model.ClusterLimits;
 import io.cairn.coordinator.state.model.ForgottenName;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.OldLog;
+import io.cairn.coordinator.state.model.Operation;
 import io.cairn.coordinator.state.model.RequestLog;
 import io.cairn.coordinator.state.model.TimelineEntry;
 import io.cairn.coordinator.state.setting.SettingsChange;
@@ -90,7 +92,8 @@ final class SnapshotRecords {
       @Field(value = 9, level = 2) int formatLevel,
       @Field(value = 10, level = RuleLevel.OLD_LOGS) @Nullable OldLog oldLog,
       @Field(value = 11, level = RuleLevel.LOGGED_KILLS) List<AgentKill.Logged> kills,
-      @Field(value = 12, level = RuleLevel.CORRECTED_CLOCKS) @Nullable ClockJump clockJump) {}
+      @Field(value = 12, level = RuleLevel.CORRECTED_CLOCKS) @Nullable ClockJump clockJump,
+      @Field(value = 13, level = SinceLevel.OUTCOMES) List<Operation> operations) {}
 
   /**
    * Two lists of a job's segments. The condemned segments are waiting to be deleted. The missing

@@ -47,7 +47,8 @@ final class SnapshotWriter {
             level,
             state.oldLog(),
             state.kills(),
-            state.clockJump()));
+            state.clockJump(),
+            List.copyOf(state.operations().all().values())));
     putAll(state.agents().values());
     putAll(state.requests().answers().values());
     putAll(state.settings().changes().values());

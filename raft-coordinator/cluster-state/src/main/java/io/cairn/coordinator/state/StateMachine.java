@@ -5,6 +5,8 @@ import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.rules.Change;
 import io.cairn.coordinator.state.rules.Verdict;
+import io.cairn.coordinator.state.timeline.CauseRules;
+import io.cairn.coordinator.state.timeline.OperationRules;
 import io.cairn.coordinator.state.timeline.TimelineRules;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,9 +29,11 @@ public final class StateMachine {
     List<Change> changes = new ArrayList<>(batch.events().size());
     for (Event event : batch.events()) {
       Verdict verdict = apply(current, event);
+      Change ruled =
+          CauseRules.record(new Change(event, verdict.outcome(), current, verdict.next()));
       Change change =
           TimelineRules.record(
-              new Change(event, verdict.outcome(), current, verdict.next()), batch, changes.size());
+              OperationRules.record(ruled, batch.requester(changes.size())), batch, changes.size());
       changes.add(change);
       current = change.after();
     }

@@ -23,7 +23,7 @@
  * model       the state: jobs, attempts, agents and pending changes
  * event       the events of the log
  * rules       the effect of each event, with one package for each subject
- * timeline    the words for what has happened
+ * timeline    the words for what has happened, its causes, and the outcomes of commands
  * </pre>
  *
  * <p>Begin with docs/internals/state-machines.md. Then read {@link

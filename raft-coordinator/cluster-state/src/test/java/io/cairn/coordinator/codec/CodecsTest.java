@@ -197,7 +197,7 @@ class CodecsTest {
                 Optional.of(
                     record instanceof SnapshotRecords.Header
                         ? new SnapshotRecords.Header(
-                            3, "c", 0, 0, 0, 0, 0, 0, 0, null, List.of(), null)
+                            3, "c", 0, 0, 0, 0, 0, 0, 0, null, List.of(), null, List.of())
                         : record));
     assertNewer(
         assertThrows(

@@ -26,6 +26,9 @@ import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.state.event.OldLogEvent;
 import io.cairn.coordinator.state.event.VersionEvent;
+import io.cairn.coordinator.state.failure.Failure;
+import io.cairn.coordinator.state.failure.FailureHistory;
+import io.cairn.coordinator.state.failure.JobCause;
 import io.cairn.coordinator.state.graph.Edge;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.graph.OperatorNode;
@@ -38,6 +41,7 @@ import io.cairn.coordinator.state.model.CutReturn;
 import io.cairn.coordinator.state.model.ForgottenName;
 import io.cairn.coordinator.state.model.JobSavepoints;
 import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.Operation;
 import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.state.model.PreviousVersion;
 import io.cairn.coordinator.state.model.Probation;
@@ -215,7 +219,43 @@ class SchemaDecodingTest {
         job.withBudget(job.budget().killingAgents()),
         TimelineFormatTest.largest(),
         new SnapshotRecords.Header(
-            2, "c", 0, 0, 0, 0, 0, 0, 15, null, List.of(), new ClockJump(7, -60_000)),
+            2, "c", 0, 0, 0, 0, 0, 0, 15, null, List.of(), new ClockJump(7, -60_000), List.of()),
+        new SnapshotRecords.Header(
+            2,
+            "c",
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            16,
+            null,
+            List.of(),
+            null,
+            List.of(
+                Operation.begun(1, "r", Operation.Kind.RESCALE, "ada", 5)
+                    .with()
+                    .endedWallMillis(6)
+                    .job(1)
+                    .agent("a1")
+                    .checkpoint(2)
+                    .upgrade(3)
+                    .attempt(4)
+                    .parallelism(List.of(2))
+                    .done()
+                    .failed(new JobCause(JobCause.Code.TASK_FAILED, "a1", "count/0"), "no"))),
+        job.withCounters(
+            job.counters()
+                .withCause(JobCause.of(JobCause.Code.USER))
+                .withHistory(
+                    FailureHistory.NONE.plus(
+                        Failure.once(
+                                "count",
+                                "no",
+                                "",
+                                new Failure.Occurrence(1, job.attemptNumber(), "", "", 0, 0))
+                            .withStoreOutage(true)))),
         new LeaderChange(2, 2, "c2", 7, "c1 died", 150),
         new ForgottenName(
             "ended",

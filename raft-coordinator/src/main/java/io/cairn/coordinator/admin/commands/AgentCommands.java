@@ -19,7 +19,7 @@ public final class AgentCommands {
   public static CompletableFuture<Reply> drain(Command command, boolean draining) {
     Body body = command.body().empty();
     long now = System.currentTimeMillis();
-    return command.propose(
+    return command.begin(
         new AgentEvent.AgentDraining(body.requestId(), agent(command), draining, body.who(), now));
   }
 

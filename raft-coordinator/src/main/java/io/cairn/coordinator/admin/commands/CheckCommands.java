@@ -178,7 +178,7 @@ public final class CheckCommands {
     Outcome outcome = rehearsal.outcomes().get(0);
     return outcome instanceof Outcome.Accepted
         ? askAgent(spec, check, TRIES).thenApply(answer -> reply(answer, List.of(), repeats))
-        : CompletableFuture.completedFuture(Command.reply(outcome, id -> new Accepted()));
+        : CompletableFuture.completedFuture(Command.reply(outcome, id -> new Accepted(0)));
   }
 
   private CompletableFuture<JobPlans.Answer> askAgent(

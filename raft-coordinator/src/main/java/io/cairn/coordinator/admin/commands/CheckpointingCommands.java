@@ -47,7 +47,7 @@ public final class CheckpointingCommands {
     return command.propose(
         new CheckpointEvent.CheckpointRequest(
             command.job().id(), CheckpointKind.MANUAL, requestId, full, "", ""),
-        Accepted.Checkpoint::new);
+        id -> new Accepted.Checkpoint(id, command.operation()));
   }
 
   private record Abort(@OptionalField String reason) {}
@@ -137,7 +137,7 @@ public final class CheckpointingCommands {
             false,
             name,
             body.who()),
-        Accepted.Checkpoint::new);
+        id -> new Accepted.Checkpoint(id, command.operation()));
   }
 
   public static CompletableFuture<Reply> deleteSavepoint(Command command) {
@@ -147,7 +147,7 @@ public final class CheckpointingCommands {
         JobLookup.withSavepoint(command.replica().state(), command.call().segment(1), name);
     return command.propose(
         new CheckpointEvent.SavepointDeleted(body.requestId(), job.id(), name, body.who()),
-        Accepted.Checkpoint::new);
+        id -> new Accepted.Checkpoint(id, 0));
   }
 
   private record Deletion(boolean force) {}

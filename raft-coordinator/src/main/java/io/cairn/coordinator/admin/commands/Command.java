@@ -35,7 +35,17 @@ public record Command(Call call, Body body, Term term, ReplicatedState replica) 
 
   /** Proposes the event, and returns its outcome as a reply. */
   CompletableFuture<Reply> propose(Event event) {
-    return propose(event, id -> new Accepted());
+    return propose(event, id -> new Accepted(0));
+  }
+
+  /** Proposes an event that begins an operation, and names that operation in the reply. */
+  CompletableFuture<Reply> begin(Event event) {
+    return propose(event, id -> new Accepted(operation()));
+  }
+
+  /** Returns the operation that this command has begun, or 0. Its event must have been applied. */
+  long operation() {
+    return replica.state().operations().idOf(body.requestId());
   }
 
   /**

@@ -89,7 +89,7 @@ public final class JobCommands {
       throw Body.wrong("savepoint", "is allowed only with the mode SAVEPOINT");
     }
     String who = saves || stop.mode() == StopMode.CONTINUE ? body.who() : "";
-    return command.propose(
+    return command.begin(
         new JobEvent.StopJob(
             body.requestId(), command.job().id(), stop.mode(), stop.savepoint(), who));
   }
@@ -105,7 +105,7 @@ public final class JobCommands {
     if (to.pool().isEmpty() && to.slots().isEmpty()) {
       throw Body.wrong("pool", "is required unless slots are given");
     }
-    return command.propose(
+    return command.begin(
         new JobEvent.MoveJob(
             body.requestId(),
             job.id(),
@@ -128,7 +128,7 @@ public final class JobCommands {
         RescaleAdvice.of(job.spec().graph(), event)
             .map(text -> Reply.of(Problems.of(400, "invalid", text)));
     return command
-        .propose(event)
+        .begin(event)
         .thenApply(reply -> reply.status() == 400 ? advice.orElse(reply) : reply);
   }
 
@@ -144,8 +144,9 @@ public final class JobCommands {
   }
 
   /**
-   * Restarts a job. A job that has failed or was cancelled is submitted again, with its code and
-   * with the settings that were in force, and continues its name.
+   * Restarts a job. A job that has failed, or was cancelled or stopped with a savepoint, is
+   * submitted again, with its code and with the settings that were in force, and continues its
+   * name.
    */
   public static CompletableFuture<Reply> restart(Command command, JobStarts starts) {
     return restart(command, starts, command.body().as(Restart.class));
@@ -164,6 +165,7 @@ public final class JobCommands {
     boolean submits =
         job.status() == JobStatus.FAILED
             || job.status() == JobStatus.CANCELLED
+            || (job.status() == JobStatus.FINISHED && job.savepoints().stop() != null)
             || Requests.isSubmissionAnswered(state, body.requestId());
     if (submits && from.isNone()) {
       RestoreWish wish =
@@ -178,7 +180,7 @@ public final class JobCommands {
           "--older and --fresh restart a FAILED or CANCELLED job without --from, and %s is %s"
               .formatted(job.id(), job.status()));
     }
-    return command.propose(restart);
+    return command.begin(restart);
   }
 
   /** Under the old rules, only an unchanged specification inherits overrides for bad records. */

@@ -196,7 +196,8 @@ public final class JobStarts {
                       id.value(),
                       started == null
                           ? List.of()
-                          : withBill(warnings.apply(without(before, id), started), started)));
+                          : withBill(warnings.apply(without(before, id), started), started),
+                      command.operation()));
             });
   }
 
@@ -237,6 +238,6 @@ public final class JobStarts {
                       + " is the coordinators' blobStore"
                   : rejected.reason().replace(placeholder, store + "/jobs/"));
     }
-    return Command.reply(shown, id -> new Accepted());
+    return Command.reply(shown, id -> new Accepted(0));
   }
 }

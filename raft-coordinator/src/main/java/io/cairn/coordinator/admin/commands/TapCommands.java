@@ -112,7 +112,7 @@ public final class TapCommands {
         call,
         (state, job) -> {
           taps.close(job.id(), call.segment(3));
-          return new Accepted();
+          return new Accepted(0);
         });
   }
 

@@ -101,7 +101,7 @@ public final class UpgradeCommands {
                     to ->
                         command.propose(
                             new VersionEvent.UpgradeJob(requestId, job.id(), to),
-                            Accepted.Upgrade::new)));
+                            id -> new Accepted.Upgrade(id, command.operation()))));
   }
 
   /** The body of a request to return to a cut, and of its check. */
@@ -135,7 +135,7 @@ public final class UpgradeCommands {
             command.job().id(),
             body.as(Withdrawal.class).upgrade(),
             body.whoOr("unknown"));
-    return command.propose(event, id -> new Accepted());
+    return command.propose(event);
   }
 
   /** Returns a job to the code and the cut of a previous version. */
@@ -150,6 +150,6 @@ public final class UpgradeCommands {
                         body.requestId(),
                         command.job().id(),
                         body.whoOr("unknown")));
-    return command.propose(event, id -> new Accepted.Job(id, List.of()));
+    return command.propose(event, id -> new Accepted.Job(id, List.of(), command.operation()));
   }
 }

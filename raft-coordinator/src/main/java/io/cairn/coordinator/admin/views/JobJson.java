@@ -7,6 +7,7 @@ import io.cairn.coordinator.http.EmbeddedList;
 import io.cairn.coordinator.http.GraphInfos;
 import io.cairn.coordinator.http.Json;
 import io.cairn.coordinator.progress.FailingJob;
+import io.cairn.coordinator.progress.OpeningTasks;
 import io.cairn.coordinator.progress.ShownNames;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.value.HashedMap;
@@ -187,9 +188,11 @@ final class JobJson {
         job.counters().restarts(),
         ShownNames.in(job, job.reason()),
         job.counters().reasonWallMillis(),
+        OperationJson.of(job.counters().cause()),
         FailureJson.failing(job, inputs.failing()),
         inputs.placement() == null ? List.of() : FailureJson.history(job),
         waitsFor(state, job),
+        OpeningTasks.of(job).orElse(null),
         job.newestWithState().value(),
         completedAt(job),
         job.unfinished().stream().map((CheckpointState c) -> c.id().value()).toList(),

@@ -112,6 +112,16 @@ public final class Reads {
     return read(call, state -> Reply.ok(LeadersJson.of(state, limit)));
   }
 
+  public CompletableFuture<Reply> operations(Call call) {
+    int limit = limit(call);
+    return read(call, state -> Reply.ok(OperationJson.newest(state, limit)));
+  }
+
+  public CompletableFuture<Reply> operation(Call call) {
+    long id = JobLookup.positive("operation", call.segment(1));
+    return read(call, state -> Reply.ok(OperationJson.withId(state, id)));
+  }
+
   /** Answers {@code GET /timeline}. */
   public CompletableFuture<Reply> timeline(Call call) {
     return read(call, TimelineJson.query(call.query()).andThen(Reply::ok));

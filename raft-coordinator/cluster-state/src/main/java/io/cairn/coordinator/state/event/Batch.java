@@ -37,4 +37,14 @@ public record Batch(long elapsedMillis, long wallMillis, List<Event> events) {
     }
     return count;
   }
+
+  /**
+   * Returns the user whom the next event names for the one at this position, or an empty string.
+   */
+  public String requester(int position) {
+    return position + 1 < events.size()
+            && events.get(position + 1) instanceof TimelineEvent.RequestedBy by
+        ? by.who()
+        : "";
+  }
 }

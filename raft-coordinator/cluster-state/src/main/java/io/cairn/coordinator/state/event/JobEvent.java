@@ -90,7 +90,7 @@ public sealed interface JobEvent extends Event {
    * restart.
    */
   @Field(6)
-  @Reserved("12, 13")
+  @Reserved("12, 13, 15")
   record TaskStatusUpdate(
       @Field(1) JobId job,
       @Field(2) Attempt attempt,

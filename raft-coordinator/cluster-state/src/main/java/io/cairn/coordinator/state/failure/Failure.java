@@ -1,5 +1,6 @@
 package io.cairn.coordinator.state.failure;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.RuleLevel;
@@ -20,6 +21,7 @@ import java.util.regex.Pattern;
  * @param count how often the failure has happened
  * @param firstWallMillis when it first happened
  * @param recent the last few times, newest first
+ * @param storeOutage whether a store was to blame for the newest failure
  */
 public record Failure(
     @Field(1) String operator,
@@ -27,7 +29,8 @@ public record Failure(
     @Field(3) String trace,
     @Field(4) long count,
     @Field(5) long firstWallMillis,
-    @Field(6) List<Occurrence> recent) {
+    @Field(6) List<Occurrence> recent,
+    @Field(value = 7, level = SinceLevel.OUTCOMES) boolean storeOutage) {
   /** Enough to show whether a failure keeps to one task or to one agent. */
   public static final int MAX_OCCURRENCES = 5;
 
@@ -66,7 +69,12 @@ public record Failure(
 
   /** Returns a failure that has happened once. */
   public static Failure once(String operator, String reason, String trace, Occurrence when) {
-    return new Failure(operator, reason, trace, 1, when.wallMillis(), List.of(when));
+    return new Failure(operator, reason, trace, 1, when.wallMillis(), List.of(when), false);
+  }
+
+  /** Returns a copy that says whether a store is to blame. */
+  public Failure withStoreOutage(boolean outage) {
+    return new Failure(operator, reason, trace, count, firstWallMillis, recent, outage);
   }
 
   /** Returns the last time at which the failure happened. */
@@ -78,7 +86,8 @@ public record Failure(
   public Failure redated(LongUnaryOperator date) {
     List<Occurrence> all =
         recent.stream().map(one -> one.at(date.applyAsLong(one.wallMillis()))).toList();
-    return new Failure(operator, reason, trace, count, date.applyAsLong(firstWallMillis), all);
+    return new Failure(
+        operator, reason, trace, count, date.applyAsLong(firstWallMillis), all, storeOutage);
   }
 
   boolean isLike(Failure other) {
@@ -94,6 +103,6 @@ public record Failure(
     List<Occurrence> all = new ArrayList<>(recent);
     all.addAll(earlier.recent);
     return new Failure(
-        operator, reason, trace, count + earlier.count, earlier.firstWallMillis, all);
+        operator, reason, trace, count + earlier.count, earlier.firstWallMillis, all, storeOutage);
   }
 }

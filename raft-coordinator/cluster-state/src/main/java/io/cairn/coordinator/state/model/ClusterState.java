@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeline the rare events, for people
  * @param kills the recent ends of agents that a job may have caused
  * @param clockJump the last jump of the wall clock, until it is undone
+ * @param operations the recent commands that take time, with their outcomes
  */
 @Editable
 public record ClusterState(
@@ -58,7 +59,8 @@ public record ClusterState(
     @Nullable OldLog oldLog,
     Timeline timeline,
     List<AgentKill.Logged> kills,
-    @Nullable ClockJump clockJump)
+    @Nullable ClockJump clockJump,
+    Operations operations)
     implements HashedWithTexts, ClusterStateEdit.With {
 
   /** Returns the state before the first event. */
@@ -80,7 +82,8 @@ public record ClusterState(
         null,
         Timeline.EMPTY,
         List.of(),
-        null);
+        null,
+        Operations.NONE);
   }
 
   /** Returns the job with this id, or null if there is none. */

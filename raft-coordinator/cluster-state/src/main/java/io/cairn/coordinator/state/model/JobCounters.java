@@ -5,11 +5,13 @@ import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.protocol.value.Hash64;
 import io.cairn.coordinator.state.failure.FailureGap;
 import io.cairn.coordinator.state.failure.FailureHistory;
+import io.cairn.coordinator.state.failure.JobCause;
 import io.cairn.coordinator.state.failure.Restores;
 import io.cairn.coordinator.state.value.Editable;
 import io.cairn.coordinator.state.value.Field;
 import io.cairn.coordinator.state.value.RuleLevel;
 import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The attempt counter and the totals of a job. The totals cover the job's whole life, including
@@ -28,6 +30,7 @@ import java.util.function.LongUnaryOperator;
  *     displayed, and not hashed
  * @param backups the times of the newest backups; not hashed
  * @param history the recent failures; not hashed
+ * @param cause the code of {@link JobState#reason}, or null if it is unknown; not hashed
  * @param statusSinceElapsedMillis the elapsed time at the last change of the status, or 0; not
  *     hashed
  */
@@ -50,7 +53,8 @@ public record JobCounters(
             level = 13)
         Backups backups,
     @Field(value = 59, level = SinceLevel.FAILURE_HISTORY, sparse = true) FailureHistory history,
-    @Field(value = 63, level = RuleLevel.CORRECTED_CLOCKS) long statusSinceElapsedMillis)
+    @Field(value = 63, level = RuleLevel.CORRECTED_CLOCKS) long statusSinceElapsedMillis,
+    @Field(value = 66, level = SinceLevel.OUTCOMES) @Nullable JobCause cause)
     implements JobCountersEdit.With {
   /** The counters of a new job. */
   public static final JobCounters ZERO =
@@ -65,7 +69,8 @@ public record JobCounters(
           0,
           Backups.NONE,
           FailureHistory.NONE,
-          0);
+          0,
+          null);
 
   public JobCounters plusCompleted() {
     return with().completed(completed + 1).done();

@@ -95,7 +95,8 @@ public record TimelineEntry(
 
   /** Returns whether the events are alike, apart from their numbers and their private texts. */
   boolean resembles(TimelineEntry other) {
-    return member.equals(other.member)
+    return jobId == other.jobId
+        && member.equals(other.member)
         && who.equals(other.who)
         && alarm.equals(other.alarm)
         && ended == other.ended

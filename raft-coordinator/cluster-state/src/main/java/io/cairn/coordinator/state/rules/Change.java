@@ -46,4 +46,9 @@ public record Change(Event event, Outcome outcome, ClusterState before, ClusterS
     CheckpointState checkpoint = job.checkpoint(id);
     return checkpoint == null ? null : checkpoint.status();
   }
+
+  /** Returns this change with another state after it. */
+  public Change leadingTo(ClusterState state) {
+    return new Change(event, outcome, before, state);
+  }
 }

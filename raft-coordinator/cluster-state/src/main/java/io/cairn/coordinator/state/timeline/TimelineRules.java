@@ -86,12 +86,7 @@ public final class TimelineRules implements Transitions {
       rules.inherit(change.before());
     }
     if (after.requests().next() > change.before().requests().next()) {
-      boolean last = position + 1 == batch.events().size();
-      String who =
-          !last && batch.events().get(position + 1) instanceof TimelineEvent.RequestedBy by
-              ? by.who()
-              : "";
-      CommandEntries.of(change, rules.entry(Kind.COMMAND, "").withWho(who))
+      CommandEntries.of(change, rules.entry(Kind.COMMAND, "").withWho(batch.requester(position)))
           .ifPresent(rules.entries::add);
     }
     rules.stated();
@@ -298,7 +293,7 @@ public final class TimelineRules implements Transitions {
       }
     } else if (now.counters().restarts() > old.counters().restarts()
         || (old.status().hasLiveAttempt() && !status.hasLiveAttempt())) {
-      if (old.status() != JobStatus.SALVAGING) {
+      if (old.status() != JobStatus.SALVAGING && !isOnlyReplaced(old, now)) {
         entries.add(
             entry(Kind.RESTART, because("restarts", now.reason()))
                 .withMember(agentBehind(old))
@@ -307,6 +302,13 @@ public final class TimelineRules implements Transitions {
     } else if (status == JobStatus.RUNNING && old.status() == JobStatus.DEPLOYING) {
       entries.add(entry(Kind.JOB, "runs, in attempt " + now.attemptNumber().value()).about(now));
     }
+  }
+
+  /**
+   * A rescale or an upgrade has its own entry, and leaves the reason of an earlier restart alone.
+   */
+  private boolean isOnlyReplaced(JobState old, JobState now) {
+    return change.after().hasLevel(SinceLevel.OUTCOMES) && !CauseRules.hasNewReason(old, now);
   }
 
   /** Returns the agent that has gone, or on which the job's code has failed. */
@@ -382,6 +384,9 @@ public final class TimelineRules implements Transitions {
 
   private static String span(long millis) {
     StringBuilder text = new StringBuilder();
+    if (millis < 1_000) {
+      return text.append(millis).append(" ms").toString();
+    }
     return (millis < 120_000
             ? text.append(millis / 1_000).append('.').append(millis % 1_000 / 100).append(" s")
             : text.append(millis / 60_000).append(" min"))
