@@ -189,6 +189,10 @@ final class Browser implements AutoCloseable {
             -1));
   }
 
+  void run(String script) {
+    driver.executeScript(script);
+  }
+
   /** Marks this page; {@link #isMarked} is false once it has been reloaded. */
   void mark() {
     driver.executeScript("window.cairnTestMark = true");

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.zip.ZipException;
 
 /**
  * Searches a job's own jar for the classes that define jobs. A jar may have thousands of classes,
@@ -41,6 +42,9 @@ public final class EntryClasses {
           }
         }
       }
+    } catch (ZipException e) {
+      throw new IOException(
+          "the file is not a jar; choose the one that the job's build has made", e);
     }
     found.sort(null);
     return found;

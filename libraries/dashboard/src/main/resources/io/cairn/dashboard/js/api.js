@@ -140,13 +140,32 @@ export const readIfServed = async (path) => {
   }
 };
 
-const requestId = () => (crypto.randomUUID ? crypto.randomUUID() : `${Date.now()}-${Math.random()}`);
+export const requestId = () => (crypto.randomUUID ? crypto.randomUUID() : `${Date.now()}-${Math.random()}`);
 
 /** Asks for state or records of the job with this id. `millis` is the timeout. */
 export const inspect = (jobId, path, body = {}, millis = REQUEST_MILLIS) =>
   send('POST', `jobs/id:${jobId}/${path}`, { requestId: requestId(), ...body }, [], millis, parseExactly);
 
-/** Sends a command with a new request id, which makes it safe to repeat. `millis` is the timeout. */
+/** Returns whether a command may have been executed, although it has failed. It must then be repeated with its request id. */
+export const isUncertain = (failure) => failure.status === 0 || failure.status >= 500;
+
+const OUTCOME_MILLIS = 250;
+
+/** Resolves to the operation with this id when it has an outcome. `pending` receives it until then. An election does not end the wait. */
+export const outcomeOf = async (id, pending) => {
+  for (;;) {
+    try {
+      const operation = await send('GET', `operations/${id}`);
+      if (operation.status !== 'PENDING') return operation;
+      pending(operation);
+    } catch (failure) {
+      if (!isUncertain(failure)) throw failure;
+    }
+    await new Promise((go) => { setTimeout(go, OUTCOME_MILLIS); });
+  }
+};
+
+/** Sends a command. It gets a new request id unless the body has one. `millis` is the timeout. */
 export const command = async (method, path, body = {}, millis = REQUEST_MILLIS) => {
   const whole = { requestId: requestId(), ...body };
   try {

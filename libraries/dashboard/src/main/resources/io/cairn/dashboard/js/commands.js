@@ -15,9 +15,9 @@ export const checkpoint = (one) => ask({
   title: 'Take a checkpoint',
   text: `Takes a checkpoint of ${one.name} now.`,
   button: 'Take it',
-  fields: [{ name: 'mode', label: 'What to upload', options: ['incremental', 'full'], value: 'incremental' }],
+  fields: [{ name: 'mode', label: 'What to upload', options: ['incremental', 'full'], value: 'incremental' }, person.optionalField()],
   path: () => `jobs/${one.id}/checkpoints`,
-  body: (v) => ({ mode: v.mode }),
+  body: (v) => ({ mode: v.mode, ...person.signed(v.who) }),
   line: (v) => ['checkpoint', 'trigger', ...(v.mode === 'full' ? ['--full'] : []), job(one)],
 });
 
@@ -49,7 +49,7 @@ export const rescale = (one, operator) => ask({
 /** Restarts a job. A HELD job can restart from an older checkpoint, and a job that has ended runs again under a new id. */
 export const restart = (one) => {
   const held = one.state === 'HELD';
-  const ended = one.state === 'FAILED' || one.state === 'CANCELLED';
+  const ended = ENDED.includes(one.state);
   const accepts = (v) => v.start === 'older' || v.start === 'fresh';
   return ask({
     title: `Restart ${one.name}`,
@@ -64,7 +64,10 @@ export const restart = (one) => {
     path: () => `jobs/${one.id}/restart`,
     body: (v) => ({ who: person.remember(v.who), ...(held ? { from: v.from } : {}), ...(accepts(v) ? { [v.start]: true } : {}) }),
     line: (v) => ['job', 'restart', ...(v.from ? ['--from', String(v.from)] : []), ...(accepts(v) ? [`--${v.start}`] : []), job(one)],
-    done: warn,
+    done: (answer) => {
+      if (answer.jobId) location.hash = `#/jobs/${answer.jobId}`;
+      warn(answer);
+    },
   });
 };
 
@@ -80,6 +83,18 @@ export const stop = (one) => ask({
   path: () => `jobs/${one.id}/stop`,
   body: (v) => ({ mode: v.mode, who: person.remember(v.who) }),
   line: (v) => ['job', 'stop', ...(v.mode === 'savepoint' ? [] : [`--${v.mode}`]), job(one)],
+});
+
+/** Cancels a FAILED job, which ends its alarm. */
+export const cancel = (one) => ask({
+  title: `Cancel ${one.name}`,
+  text: 'Its alarm ends. Its checkpoints stay, so it can still be restarted.',
+  button: 'Cancel it',
+  danger: true,
+  fields: [person.field()],
+  path: () => `jobs/${one.id}/stop`,
+  body: (v) => ({ mode: 'cancel', who: person.remember(v.who) }),
+  line: () => ['job', 'cancel', job(one)],
 });
 
 export const stopWithSavepoint = (one) => ask({
@@ -174,7 +189,7 @@ export const transfer = (members) => ask({
   title: 'Transfer leadership',
   text: 'Checkpoints in progress go on under the new leader.',
   button: 'Transfer it',
-  fields: [{ name: 'to', label: 'To', options: members.filter((m) => m.role !== 'LEADER' && m.role !== 'NOT_VOTING').map((m) => m.id) }],
+  fields: [{ name: 'to', label: 'To', options: members.filter((m) => m.role !== 'LEADER' && m.role !== 'NOT_VOTING' && m.verdict !== 'UNREACHABLE').map((m) => m.id) }],
   path: () => 'leader/transfer',
   body: (v) => ({ to: v.to }),
   line: (v) => ['leader', 'transfer', '--to', v.to ?? ''],

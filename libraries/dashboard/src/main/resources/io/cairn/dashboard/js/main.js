@@ -150,6 +150,11 @@ addEventListener('hashchange', (event) => {
   route();
   if (!stays) document.getElementById('main').focus();
 });
+// The address selects the page, so the link must not change it.
+document.querySelector('a.skip').addEventListener('click', (event) => {
+  event.preventDefault();
+  document.getElementById('main').focus();
+});
 addEventListener('resize', () => draw());
 document.addEventListener('cairn-changed', () => live.refresh());
 document.addEventListener('cairn-draw', () => draw());

@@ -17,7 +17,7 @@ const words = (shown) => {
   const now = leadership();
   const leader = now.known ? now.leader : shown.leader?.id;
   if (!leader) return now.electingMillis === null ? 'nobody leads' : `electing, ${seconds(now.electingMillis)}`;
-  if (now.sinceMillis !== null && now.sinceMillis < NEWS_MILLIS) return now.gapMillis ? `${leader} leads, after ${seconds(now.gapMillis)}` : `${leader} leads now`;
+  if (now.sinceMillis !== null && now.sinceMillis < NEWS_MILLIS) return `${leader} leads now`;
   return `${leader} leads`;
 };
 
@@ -68,7 +68,7 @@ const verdict = (majority) => {
   const now = leadership();
   if (!now.leader) return now.electingMillis === null ? '' : html`<p class="news electing">Nobody has led for ${seconds(now.electingMillis)}. ${majority ? 'The others elect' : 'Too few are left to elect'}; tasks go on processing.</p>`;
   if (now.sinceMillis === null) return '';
-  return html`<p class="news">${now.leader} took over${now.lost ? ` from ${now.lost}` : ''}${now.gapMillis ? `, after ${seconds(now.gapMillis)} without a leader` : ''}. ${now.goOn ? 'No job has restarted since.' : ''}</p>`;
+  return html`<p class="news">${now.leader} took over${now.lost ? ` from ${now.lost}` : ''}. ${now.goOn ? 'No job has restarted since.' : ''}</p>`;
 };
 
 /** Draws the diagram. `members` and `reportedLeader` come from the response of `GET members`. */

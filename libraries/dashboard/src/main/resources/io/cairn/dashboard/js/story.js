@@ -1,5 +1,5 @@
 // Follows the leadership on the event stream, so that a page can show an election while it happens.
-const state = { received: false, leader: '', term: 0, since: 0, lostAt: 0, lost: '', gapMillis: null, attempts: 0 };
+const state = { received: false, leader: '', term: 0, since: 0, lostAt: 0, lost: '', attempts: 0 };
 const attempts = new Map();
 
 const observeLeader = ({ leader, term }) => {
@@ -9,8 +9,7 @@ const observeLeader = ({ leader, term }) => {
     if (state.leader) Object.assign(state, { lostAt: now, lost: state.leader });
   } else if (leader !== state.leader) {
     const seen = state.received && (state.leader || state.lost);
-    const gap = state.leader ? 0 : now - state.lostAt;
-    Object.assign(state, { since: seen ? now : 0, gapMillis: seen ? gap : null, lost: state.leader || state.lost, attempts: 0 });
+    Object.assign(state, { since: seen ? now : 0, lost: state.leader || state.lost, attempts: 0 });
   }
   Object.assign(state, { leader, term });
 };
@@ -28,7 +27,7 @@ export const observe = (change) => {
 };
 
 /**
- * Returns what is known about the leader. `sinceMillis`, `gapMillis` and `goOn` describe the last change of leader that this
+ * Returns what is known about the leader. `sinceMillis` and `goOn` describe the last change of leader that this
  * page has seen. `goOn` is true if no job has restarted since that change.
  */
 export const leadership = () => ({
@@ -37,7 +36,6 @@ export const leadership = () => ({
   lost: state.lost,
   electingMillis: state.leader || !state.lostAt ? null : performance.now() - state.lostAt,
   sinceMillis: state.since ? performance.now() - state.since : null,
-  gapMillis: state.gapMillis,
   goOn: state.attempts === 0,
   known: state.received,
 });

@@ -43,14 +43,15 @@ export const queries = ({ job, operator }) => {
 
 const actions = (job) => {
   const off = ENDED.includes(job.state);
-  const again = job.state === 'FAILED' || job.state === 'CANCELLED';
   return offered('operator', html`
     ${offered('admin', html`<a class="button" href="#/jobs/${job.id}/inspect">Inspect</a>`)}
     <button ?disabled=${off} @click=${() => commands.checkpoint(job)}>Take a checkpoint</button>
     <button ?disabled=${off} @click=${() => commands.pause(job)}>${job.checkpointing === 'PAUSED' ? 'Resume' : 'Pause'} checkpoints</button>
     <button ?disabled=${off} @click=${() => commands.rescale(job)}>Rescale</button>
-    <button class="danger" ?disabled=${off && !again} @click=${() => commands.restart(job)}>Restart</button>
-    <button class="danger" ?disabled=${off} @click=${() => commands.stop(job)}>Stop</button>`);
+    <button class="danger" @click=${() => commands.restart(job)}>Restart</button>
+    ${job.state === 'FAILED'
+    ? html`<button class="danger" @click=${() => commands.cancel(job)}>Cancel the job</button>`
+    : html`<button class="danger" ?disabled=${off} @click=${() => commands.stop(job)}>Stop</button>`}`);
 };
 
 /** Formats the percentage of an input that has been read. */
@@ -134,6 +135,16 @@ const lead = (job, progress) => {
   return progress?.told && !failing ? html`<p class="lead">${progress.told}</p>` : '';
 };
 
+/** The causes of a restart or an end that are no failure. */
+const HARMLESS = ['USER', 'MOVED', 'CHANGE', 'JOB_ENDED'];
+
+const reason = (job) => {
+  const ended = job.state === 'FINISHED' || job.state === 'CANCELLED';
+  const harmless = job.cause ? HARMLESS.includes(job.cause.code) : ended;
+  const label = harmless ? (ended ? 'Ended' : 'Last change') : 'Last failure';
+  return html`<p class=${harmless || (job.state === 'RUNNING' && !job.failing) ? '' : 'trouble'}><strong>${label}${job.reasonAt ? `, ${ago(job.reasonAt)}` : ''}:</strong> ${job.reason}</p>`;
+};
+
 const story = (job, progress) => html`
   ${lead(job, progress)}
   ${troubles(progress)}
@@ -142,7 +153,8 @@ const story = (job, progress) => html`
   ${moving(job)}
   ${progress?.time ? html`<p><strong>Watermark:</strong> ${progress.time}</p>` : ''}
   ${job.waitsFor ? html`<p class="trouble"><strong>Waits:</strong> ${job.waitsFor}</p>` : ''}
-  ${job.reason ? html`<p class=${job.state === 'RUNNING' && !job.failing ? '' : 'trouble'}><strong>Last failure${job.reasonAt ? `, ${ago(job.reasonAt)}` : ''}:</strong> ${job.reason}</p>` : ''}`;
+  ${job.deploying ? html`<p><strong>Deploying:</strong> ${job.deploying}</p>` : ''}
+  ${job.reason ? reason(job) : ''}`;
 
 let lastObserved = null;
 

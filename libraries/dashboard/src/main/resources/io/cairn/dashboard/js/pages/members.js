@@ -22,6 +22,8 @@ export const queries = () => {
   };
 };
 
+const isGone = (member) => member.verdict === 'UNREACHABLE';
+
 const remove = (member) => offered('admin', html`<button class="danger" @click=${() => commands.removeMember(member)}>Remove</button>`);
 
 const measured = (leaders) => leaders.map((term) => ({ ...term, lasted: (term.endedAt ?? Date.now()) - term.startedAt }));
@@ -47,10 +49,10 @@ export const view = ({ members, led, happened }) => html`
   <section class="card">
     ${table('Coordinators', [
       ['id', (m) => m.id],
-      ['role', (m) => badge((m.role ?? '').toLowerCase())],
+      ['role', (m) => (isGone(m) ? '–' : badge((m.role ?? '').toLowerCase()))],
       ['verdict', (m) => badge(m.verdict)],
       ['applied', (m) => (m.appliedIndex === null ? '' : count(m.appliedIndex)), 'number'],
-      ['lag', (m) => (m.lag === null ? '' : count(m.lag)), 'number'],
+      ['lag', (m) => (m.lag === null || isGone(m) ? '' : count(m.lag)), 'number'],
       ['state hash', (m) => html`<span class="mono">${m.stateHash ?? ''}</span>`, 'wide-only'],
       ['admin', (m) => (PREFIX ? html`<span class="mono">${m.admin}</span>` : html`<a class="mono" href="${location.protocol}//${m.admin}/">${m.admin}</a>`)],
       ['raft', (m) => html`<span class="mono">${m.raft}</span>`, 'wide-only'],

@@ -78,7 +78,7 @@ const attention = (cluster, jobs, health) => {
   if (!health && !cluster.stale) return html`<p class="calm waiting">…</p>`;
   const alarms = alarmsOf(cluster, jobs, health);
   return html`${announce(alarms.map(({ subject, what }) => `${subject}: ${what}`).join('; ') || 'Nothing needs attention.')}${alarms.length === 0
-    ? html`<p class="calm">Nothing. ${cluster.leader?.id} leads, every job runs, every agent is there.</p>`
+    ? html`<p class="calm">Nothing. ${cluster.leader?.id} leads, no job is in trouble, every agent is there.</p>`
     : html`<ul class="alarms">${alarms.map(alarmView)}</ul>`}`;
 };
 
