@@ -1,5 +1,6 @@
 package io.cairn.chaos;
 
+import static io.cairn.cli.state.StateCli.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -87,10 +88,10 @@ abstract class InspectionScenario extends SharedClusterScenario {
     assertSays(cairn(0, "job", "tap", "shops", "count", "--limit=3"), "\"total\":");
     KeyState found = job().client().lookUp("count", "slow");
     assertTrue(found.states().get(0).value().asLong() > FIRST_STATE, found::toString);
-    String culprit = found.task() + " delayed the barrier by";
+    String culprit = "(?s).*slowest +the [^\\n]*barrier[^\\n]*" + found.task() + ".*";
     Await.until(
         FlightDelaysRun.BOUND,
-        () -> cairn(0, "checkpoint", "show", "shops").contains(culprit),
+        () -> cairn(0, "checkpoint", "show", "shops").matches(culprit),
         () -> culprit);
   }
 
