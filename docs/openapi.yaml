@@ -2497,8 +2497,9 @@ components:
         task: {$ref: "#/components/schemas/Count"}
         operator: {type: string}
         instance: {$ref: "#/components/schemas/Count"}
-        agent: {type: string, description: "Empty: the placement of an older attempt is not kept"}
+        agent: {type: string, description: "Empty for an attempt before the last three that took checkpoints"}
         phase: {type: string, enum: [PENDING, STARTED, LOCAL, ACKED]}
+        rank: {type: integer, minimum: 0, description: "The place among the slowest tasks, from 0. Those that the checkpoint lacks lead"}
         since: {type: [integer, "null"], description: "The task's current phase, or null if it is ACKED"}
         barrierDelayMillis: {type: integer, minimum: 0, description: "How long the task itself delayed the barrier, after all its inputs had sent it. It is 0 until they have all acknowledged"}
         alignMillis: {$ref: "#/components/schemas/Millis"}

@@ -1,6 +1,5 @@
 package io.cairn.chaos;
 
-import static io.cairn.cli.state.StateCli.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

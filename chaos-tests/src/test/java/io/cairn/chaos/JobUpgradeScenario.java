@@ -76,13 +76,7 @@ abstract class JobUpgradeScenario extends SharedClusterScenario {
     assertEquals(4, done.attempt(), "each switch of versions took one attempt");
     CheckpointInfo cut = job.checkpoint(done.upgrade().cut());
     assertEquals("UPGRADE", cut.kind());
-    assertEquals(
-        List.of("audit"),
-        cut.tasks().stream()
-            .filter(row -> row.task() == 1)
-            .map(CheckpointInfo.Task::operator)
-            .toList(),
-        "it has the old version's graph");
+    assertEquals("audit", cut.tasks().get(1).operator(), "it has the old version's graph");
   }
 
   /** Each number is written once with its count, and the removed sink has those of version 1. */

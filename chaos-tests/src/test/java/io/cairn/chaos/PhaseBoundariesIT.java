@@ -214,8 +214,7 @@ class PhaseBoundariesIT {
     job.awaitCheckpoint(
         id,
         "has task " + task + " in the phase " + phase,
-        view ->
-            view.tasks().stream().anyMatch(row -> row.task() == task && row.phase().equals(phase)));
+        view -> view.tasks().get(task).phase().equals(phase));
   }
 
   private static Path metadata(long id) {

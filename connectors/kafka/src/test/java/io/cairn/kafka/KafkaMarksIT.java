@@ -60,10 +60,10 @@ class KafkaMarksIT {
     TopicStore first = new TopicStore(spoiled(broker.kafka(), "any"), context -> {});
     TopicStore successor = new TopicStore(spoiled(broker.kafka(), "any"), context -> {});
     try {
-      first.begun("overtaken");
-      assertEquals(OptionalLong.empty(), successor.takeOver("overtaken"));
-      successor.write("overtaken", 7, List.of());
-      assertEquals(OptionalLong.of(7), first.takeOver("overtaken"));
+      first.begun("succeeded");
+      assertEquals(OptionalLong.empty(), successor.takeOver("succeeded"));
+      successor.write("succeeded", 7, List.of());
+      assertEquals(OptionalLong.of(7), first.takeOver("succeeded"));
     } finally {
       first.close();
       successor.close();

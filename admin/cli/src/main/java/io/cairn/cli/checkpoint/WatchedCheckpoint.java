@@ -3,6 +3,7 @@ package io.cairn.cli.checkpoint;
 import io.cairn.admin.Answers;
 import io.cairn.admin.answer.CheckpointInfo;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * when it polls the cluster. Times are measured by this process. An instance is immutable.
  *
  * @param checkpoint the latest response
- * @param tasks the tasks in the cluster's order, which has the slowest first
+ * @param tasks the tasks, the slowest first
  * @param bytesPerSecond the upload rate of all tasks together
  * @param millis the time of the latest response, on a monotonic clock
  */
@@ -22,6 +23,11 @@ record WatchedCheckpoint(
   private static final String PENDING = "PENDING";
   private static final String ALIGNING = "ALIGNING";
   private static final List<String> PHASES = List.of(PENDING, "STARTED", "LOCAL", "ACKED");
+
+  /** A cluster of 0.7.0 gives no rank, but its unfinished tasks still lead. */
+  private static final Comparator<CheckpointInfo.Task> SLOWEST_FIRST =
+      Comparator.comparingInt(CheckpointInfo.Task::rank)
+          .thenComparingInt(row -> PHASES.indexOf(row.phase()));
 
   /**
    * The shortest period over which a rate is computed. Rates over shorter periods would fluctuate
@@ -118,7 +124,7 @@ record WatchedCheckpoint(
     tasks.forEach(task -> before.put(task.task(), task));
     List<WatchedTask> after = new ArrayList<>();
     long rate = 0;
-    for (CheckpointInfo.Task row : answer.tasks()) {
+    for (CheckpointInfo.Task row : answer.tasks().stream().sorted(SLOWEST_FIRST).toList()) {
       WatchedTask task = task(row, before.get(row.task()), answer, now);
       rate += task.isDone() ? 0 : task.rate().bytesPerSecond();
       after.add(task);

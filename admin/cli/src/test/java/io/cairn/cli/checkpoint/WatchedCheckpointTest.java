@@ -33,21 +33,25 @@ final class WatchedCheckpointTest {
         .formatted(task, task, phase, bytes);
   }
 
+  private static String ranked(int rank, String row) {
+    return row.replace("{", "{\"rank\":" + rank + ",");
+  }
+
   private static Look look(int rows) {
     return new Look(false, false, true, 80, rows, Instant.ofEpochMilli(13_000));
   }
 
   @Test
-  void theTasksStayInTheOrderThatTheClusterHasWorkedOut() {
+  void theTasksAreInTheOrderOfTheirRanks() {
     WatchedCheckpoint progress =
         WatchedCheckpoint.none(0)
             .next(
                 answer(
                     "EXECUTING",
                     5_000,
-                    row(1, "LOCAL", 0),
-                    row(2, "PENDING", 0),
-                    row(0, "ACKED", 9)),
+                    ranked(2, row(0, "ACKED", 9)),
+                    ranked(0, row(1, "LOCAL", 0)),
+                    ranked(1, row(2, "PENDING", 0))),
                 0);
     assertEquals(
         List.of(1, 2, 0),

@@ -43,8 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param blamed the longest step of that path, or the step that the checkpoint lacks; absent if
  *     unknown
  * @param flink the same values under Flink's field names
- * @param tasks the tasks, those that the checkpoint lacks or waited for first; empty if the
- *     checkpoint is part of a list
+ * @param tasks the tasks in the order of their numbers; empty if the checkpoint is part of a list
  */
 public record CheckpointInfo(
     long id,
@@ -125,7 +124,8 @@ public record CheckpointInfo(
   /**
    * One task's progress in the checkpoint.
    *
-   * @param since when the task entered its current phase, in milliseconds since 1970 by the
+   * @param rank the place among the slowest tasks, from 0. Those that the checkpoint lacks lead
+   *     * @param since when the task entered its current phase, in milliseconds since 1970 by the
    *     leader's clock; null once the task has acknowledged
    * @param barrierDelayMillis how long the task itself delayed the barrier after its last input had
    *     sent it
@@ -137,6 +137,7 @@ public record CheckpointInfo(
       int instance,
       String agent,
       String phase,
+      int rank,
       @Nullable Long since,
       long barrierDelayMillis,
       long alignMillis,

@@ -9,6 +9,7 @@ import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
 import io.cairn.coordinator.state.model.AbortTexts;
 import io.cairn.coordinator.state.model.CheckpointDigest;
 import io.cairn.coordinator.state.model.JobState;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -101,6 +102,7 @@ final class DigestJson {
                     task.instance(),
                     task.agent(),
                     task.phase(),
+                    digest.tasks().indexOf(task),
                     null,
                     task.barrierDelayMillis(),
                     task.stats().alignMillis(),
@@ -110,6 +112,7 @@ final class DigestJson {
                     task.stateBytes(),
                     null,
                     ""))
+        .sorted(Comparator.comparingInt(CheckpointInfo.Task::task))
         .toList();
   }
 }

@@ -60,11 +60,11 @@ class CheckpointDetailTest {
       admin.status(job, 0, TaskPhase.LOCAL, 1);
       JsonNode running = admin.get("jobs/1/checkpoints/1").json();
       long requested = running.path("requestedAt").asLong();
-      // The task that has not even begun comes first.
-      assertEquals(1, running.at("/tasks/0/task").asInt());
-      assertEquals(requested, running.at("/tasks/0/since").asLong());
-      assertEquals(requested + 7_000, running.at("/tasks/1/since").asLong());
-      assertEquals("LOCAL", running.at("/tasks/1/phase").asText());
+      assertEquals(requested, running.at("/tasks/1/since").asLong());
+      assertEquals(requested + 7_000, running.at("/tasks/0/since").asLong());
+      assertEquals("LOCAL", running.at("/tasks/0/phase").asText());
+      assertEquals(0, running.at("/tasks/1/rank").asInt(-1), "it has not even begun");
+      assertTrue(running.at("/tasks/0/rank").asInt() > 0);
       assertEquals("IN_PROGRESS", running.path("status").asText());
       admin.complete(job, 1, 3);
       JsonNode list = admin.get("jobs/1/checkpoints").json();

@@ -46,7 +46,7 @@ const phase = (task) => (task.aligning ? 'ALIGNING' : task.phase);
 const taskLink = (job, { operator, instance }) => html`<a href="#/jobs/${job.id}/operators/${operator}">${nameOf(job, operator)}/${instance}</a>`;
 
 export const view = ({ job, checkpoint }) => {
-  const rows = checkpoint.tasks.map(soFar(checkpoint));
+  const rows = checkpoint.tasks.map(soFar(checkpoint)).sort((one, other) => one.rank - other.rank);
   const lacking = rows.filter((row) => row.phase !== 'ACKED').length;
   return html`
     ${crumbs(html`<a href="#/">Jobs</a> / <a href="#/jobs/${job.id}">${job.name}</a> / checkpoint ${checkpoint.id}`)}
