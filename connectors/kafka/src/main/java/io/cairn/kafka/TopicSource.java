@@ -8,6 +8,7 @@ import io.cairn.api.Source;
 import io.cairn.api.TaskContext;
 import io.cairn.api.TaskMetrics;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -34,17 +34,11 @@ final class TopicSource<T> implements Source<T>, Preflight {
    */
   private static final int RECORDS_PER_POLL = 256;
 
-  /** The pause between polls right after a message, when more are probably about to arrive. */
-  private static final long SHORTEST_PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
-
-  /** The longest pause between polls, and so the longest delay that polling adds to a message. */
-  private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
-
   /**
-   * To get the pause, the time since the last message is divided by this number. The result is kept
-   * within the two limits above.
+   * The longest delay that polling adds to a message. The fetcher goes on during the pause. Shorter
+   * ones cost a busy job a tenth of a core for wake-ups.
    */
-  private static final int PAUSE_DIVISOR = 8;
+  private static final Poll PAUSE = Poll.idle(Duration.ofMillis(2));
 
   private final TopicInput<T> input;
   private final TopicInput.Reading<T> form;
@@ -64,7 +58,6 @@ final class TopicSource<T> implements Source<T>, Preflight {
   private List<ConsumerRecord<byte[], byte[]>> messages = List.of();
   private int index;
   private long read;
-  private long busyNanos = System.nanoTime();
 
   private record Opened<T>(
       TopicFetcher fetcher,
@@ -116,17 +109,15 @@ final class TopicSource<T> implements Source<T>, Preflight {
     // partitions that Kafka has listed are already in that queue, and none is missed.
     boolean allAreKnown = open.fetcher().knowsAllPartitions(System.nanoTime());
     boolean emitted = findMessages(open) && emitSome(open.reader(), out);
-    long now = System.nanoTime();
-    open.partitions().reportIdleness(now, allAreKnown);
+    open.partitions().reportIdleness(System.nanoTime(), allAreKnown);
     if (emitted) {
-      busyNanos = now;
+
       return Poll.more();
     }
     if (input.ends() && batch == null && open.partitions().areEnded()) {
       return Poll.end();
     }
-    long rest = (now - busyNanos) / PAUSE_DIVISOR;
-    return Poll.idleNanos(Math.min(Math.max(rest, SHORTEST_PAUSE_NANOS), LONGEST_PAUSE_NANOS));
+    return PAUSE;
   }
 
   /**

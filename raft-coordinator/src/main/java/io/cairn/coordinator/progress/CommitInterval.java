@@ -23,6 +23,9 @@ final class CommitInterval {
    */
   private static final double SHORTEST = 0.25;
 
+  /** This share of the checkpoints is committed before the next one begins. */
+  private static final double FINISHED_SHARE = 0.9;
+
   private static final double STEP = 0.98;
 
   private CommitInterval() {}
@@ -30,9 +33,9 @@ final class CommitInterval {
   /** Returns the interval for a sink with these latencies, of which there must be at least one. */
   static long choose(WaitHistogram latencies, long goalMillis) {
     double limit = USED_GOAL * goalMillis;
-    // A checkpoint takes no less time because the next one is due. If checkpoints slow each other
-    // down, this bound rises, so a goal that cannot be met never leads to ever more of them.
-    double shortest = Math.max(SHORTEST * goalMillis, latencies.quantileMillis(0.5));
+    // Checkpoints that overlap slow each other down. A shorter interval would then lengthen the
+    // waits, and so lead to a still shorter one.
+    double shortest = Math.max(SHORTEST * goalMillis, latencies.quantileMillis(FINISHED_SHARE));
     // Records that a stall makes late at every interval are no reason for a short one.
     double allowed = Math.max(LATE_SHARE, lateShare(latencies, shortest, limit) + LATE_SHARE / 2);
     double interval = limit;

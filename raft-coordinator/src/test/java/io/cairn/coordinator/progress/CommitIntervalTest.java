@@ -50,4 +50,12 @@ final class CommitIntervalTest {
     latencies.add(5_000, 50);
     assertEquals(1, (double) CommitInterval.choose(latencies, 2_000) / calm, 0.05);
   }
+
+  @Test
+  void fewCheckpointsOverlapWhenTheGoalIsBarelyOutOfReach() {
+    latencies.add(60, 700);
+    latencies.add(110, 250);
+    latencies.add(160, 50);
+    assertEquals(110, (double) CommitInterval.choose(latencies, 200), 10);
+  }
 }
