@@ -12,30 +12,37 @@ import java.util.regex.Pattern;
 /**
  * Finds the job that has filled the agent's disk with files of its own. Linux counts what each
  * thread writes, and the threads of tasks are named after their jobs. State is written by other
- * threads. A disk that something else has filled blames no job. Only one thread may use this class.
+ * threads. A disk that something else has filled blames no job. This class is thread-safe.
  */
 final class FilledDisk implements ResourceWatch.Resource {
-  /**
-   * The threads are examined only while less than this, and less than half of the disk, is free.
-   */
+  /** The threads are examined only while less than this is free. */
   private static final long WATCHED_BYTES = 16L << 30;
 
   /** The loss of space is compared with the jobs' writes over so many looks. */
   private static final int LOOKS = 60;
 
   private static final Pattern JOB = Pattern.compile("^job-(\\d{1,18})/");
-  private static final Pattern WRITTEN = Pattern.compile("(?m)^write_bytes: (\\d{1,18})$");
 
   private record Look(long freeBytes, Map<Long, Long> writtenByJob) {}
 
   private final LongSupplier free;
   private final long totalBytes;
   private final Path threads;
+  private final Pattern counted;
+  private volatile boolean watching;
   private final ArrayDeque<Look> looks = new ArrayDeque<>();
   private Map<String, Long> writtenByThread = Map.of();
+  private Map<Long, Long> writtenByJob = new HashMap<>();
 
-  /** Creates an instance. {@code threads} is the directory {@code /proc/self/task}. */
-  FilledDisk(LongSupplier free, long totalBytes, Path threads) {
+  /**
+   * Creates an instance.
+   *
+   * @param threads the directory {@code /proc/self/task}
+   * @param inMemory whether the disk is a tmpfs, whose writes Linux counts only among all others
+   */
+  FilledDisk(LongSupplier free, long totalBytes, Path threads, boolean inMemory) {
+    this.counted =
+        Pattern.compile("(?m)^" + (inMemory ? "wchar" : "write_bytes") + ": (\\d{1,18})$");
     this.free = free;
     this.totalBytes = totalBytes;
     this.threads = threads;
@@ -44,11 +51,12 @@ final class FilledDisk implements ResourceWatch.Resource {
   @Override
   public String shortage(boolean wasShort) {
     long left = free.getAsLong();
-    if (left >= Math.min(WATCHED_BYTES, totalBytes / 2)) {
+    watching = left < WATCHED_BYTES;
+    if (!watching) {
       looks.clear();
       return "";
     }
-    Map<Long, Long> written = writtenSinceLastLook();
+    Map<Long, Long> written = takeWritten();
     looks.add(new Look(left, looks.isEmpty() ? Map.of() : written));
     if (looks.size() > LOOKS) {
       looks.remove();
@@ -59,21 +67,33 @@ final class FilledDisk implements ResourceWatch.Resource {
         : "";
   }
 
-  private Map<Long, Long> writtenSinceLastLook() {
+  private synchronized Map<Long, Long> takeWritten() {
+    count();
+    Map<Long, Long> taken = writtenByJob;
+    writtenByJob = new HashMap<>();
+    return taken;
+  }
+
+  /**
+   * Counts the threads' writes so far. A failed task calls this, because its count ends with its
+   * thread.
+   */
+  synchronized void count() {
+    if (!watching) {
+      return;
+    }
     Map<String, Long> now = new HashMap<>();
-    Map<Long, Long> byJob = new HashMap<>();
     for (String id : Objects.requireNonNullElse(threads.toFile().list(), new String[0])) {
       Matcher job = JOB.matcher(ProcessLimits.text(threads.resolve(id).resolve("comm")));
       if (job.find()) {
-        Matcher counter = WRITTEN.matcher(ProcessLimits.text(threads.resolve(id).resolve("io")));
+        Matcher counter = counted.matcher(ProcessLimits.text(threads.resolve(id).resolve("io")));
         long bytes = counter.find() ? Long.parseLong(counter.group(1)) : 0;
         now.put(id, bytes);
         long more = Math.max(0, bytes - writtenByThread.getOrDefault(id, 0L));
-        byJob.merge(Long.parseLong(job.group(1)), more, Long::sum);
+        writtenByJob.merge(Long.parseLong(job.group(1)), more, Long::sum);
       }
     }
     writtenByThread = now;
-    return byJob;
   }
 
   @Override

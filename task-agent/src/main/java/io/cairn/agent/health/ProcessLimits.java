@@ -32,7 +32,7 @@ final class ProcessLimits {
 
   private ProcessLimits() {}
 
-  static List<ResourceWatch.Resource> of(Path dataDir) {
+  static List<ResourceWatch.Resource> of(FilledDisk disk) {
     List<ResourceWatch.Resource> all = new ArrayList<>();
     if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
       long most = unix.getMaxFileDescriptorCount();
@@ -44,9 +44,15 @@ final class ProcessLimits {
     ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
         .filter(pool -> pool.getName().equals("direct"))
         .forEach(pool -> all.add(direct(pool)));
-    File disk = dataDir.toFile();
-    all.add(new FilledDisk(disk::getUsableSpace, disk.getTotalSpace(), Path.of("/proc/self/task")));
+    all.add(disk);
     return all;
+  }
+
+  static FilledDisk disk(Path dataDir) throws IOException {
+    File disk = dataDir.toFile();
+    boolean inMemory = Files.getFileStore(dataDir).type().equals("tmpfs");
+    return new FilledDisk(
+        disk::getUsableSpace, disk.getTotalSpace(), Path.of("/proc/self/task"), inMemory);
   }
 
   static ResourceWatch.Resource counted(String what, LongSupplier used, long most) {

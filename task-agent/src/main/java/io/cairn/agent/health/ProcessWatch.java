@@ -37,6 +37,7 @@ public final class ProcessWatch {
   private final boolean supervised = Supervisor.ofThisProcess() != Supervisor.NONE;
   private final StuckTasks stuck = new StuckTasks(ProcessWatch::millis, supervised);
   private final ResourceWatch limits;
+  private final FilledDisk disk;
   private final JvmDefaults defaults = new JvmDefaults(ProcessWatch::millis);
   private final LeftThreads threads = new LeftThreads(ProcessWatch::millis);
   private final OwnExit exit = new OwnExit(ProcessWatch::millis);
@@ -46,8 +47,9 @@ public final class ProcessWatch {
   private volatile List<HostedAttempt> hosted = List.of();
   private volatile List<CodeWarning> warnings = List.of();
 
-  public ProcessWatch(Path dataDir, Path lastRun, HeapWatch heap) {
-    this.limits = new ResourceWatch(ProcessLimits.of(dataDir), ProcessWatch::millis);
+  public ProcessWatch(Path dataDir, Path lastRun, HeapWatch heap) throws IOException {
+    this.disk = ProcessLimits.disk(dataDir);
+    this.limits = new ResourceWatch(ProcessLimits.of(disk), ProcessWatch::millis);
     this.heap = heap;
     this.run = new RunRecord(lastRun, MemoryWatch.ofThisProcess(), heap::isExhausted);
   }
@@ -117,6 +119,11 @@ public final class ProcessWatch {
     run.hosts(attempts);
     hosted = attempts;
     jobs = attempts.stream().map(HostedAttempt::getJobId).collect(Collectors.toSet());
+  }
+
+  /** Notes what a task has used. Its own thread calls this method when it fails. */
+  public void taskFails() {
+    disk.count();
   }
 
   public List<CodeWarning> warnings() {

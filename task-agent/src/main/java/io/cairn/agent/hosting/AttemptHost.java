@@ -286,6 +286,7 @@ public final class AttemptHost implements HostedJobs.Host {
   }
 
   private void failureSeen(TaskFailure failure) {
+    services.process().taskFails();
     services.agentThread().execute(() -> failed(failure));
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.agent.AgentEnd;
+import io.cairn.agent.Directories;
 import io.cairn.agent.threads.StuckTasks;
 import io.cairn.process.ExitCode;
 import io.cairn.protocol.v1.Exhaustion;
@@ -54,7 +55,8 @@ final class ResourceWatchTest {
     Files.writeString(thread.resolve("comm"), "job-2/count/0");
     Files.writeString(thread.resolve("io"), "write_bytes: 0");
     var watch =
-        new ResourceWatch(List.of(new FilledDisk(() -> 10_000 - used, 10_000, threads)), () -> 0);
+        new ResourceWatch(
+            List.of(new FilledDisk(() -> 10_000 - used, 10_000, threads, false)), () -> 0);
     used = 6_000;
     watch.look(jobs(1, 2));
     used = 10_000;
@@ -69,6 +71,23 @@ final class ResourceWatchTest {
     assertEquals(jobs(2), blamedForAFullDisk(threads, 3_900));
     assertEquals(jobs(), blamedForAFullDisk(threads, 100));
     assertEquals(jobs(), blamedForAFullDisk(threads, 50_000));
+  }
+
+  @Test
+  void aTaskThatFillsADiskInMemoryAndFailsBetweenTwoLooksIsBlamed(@TempDir Path threads)
+      throws IOException {
+    Path thread = Files.createDirectories(threads.resolve("77"));
+    Files.writeString(thread.resolve("comm"), "job-2/count/0");
+    var disk = new FilledDisk(() -> 10_000 - used, 10_000, threads, true);
+    var watch = new ResourceWatch(List.of(disk), () -> 0);
+    used = 0;
+    watch.look(jobs(1, 2));
+    used = 10_000;
+    Files.writeString(thread.resolve("io"), "wchar: 10000\nwrite_bytes: 0\n");
+    disk.count();
+    Directories.delete(thread);
+    watch.look(jobs(1));
+    assertEquals(jobs(2), watch.shortage().orElseThrow().evidence().getSuspectsList());
   }
 
   @Test
