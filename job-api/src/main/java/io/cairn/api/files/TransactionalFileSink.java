@@ -12,6 +12,7 @@ import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +26,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -100,6 +103,14 @@ public final class TransactionalFileSink<T>
   private final List<String> ended = new ArrayList<>();
 
   /**
+   * The numbers of records in the present transaction, in the prepared ones, and in all committed.
+   */
+  private long written;
+
+  private final Map<ByteBuffer, Long> uncommitted = new ConcurrentHashMap<>();
+  private final AtomicLong delivered = new AtomicLong();
+
+  /**
    * Creates a sink that writes lines of UTF-8 text. Nothing is opened before its task starts.
    *
    * @param directory the directory, as {@code file:///…} or {@code hdfs://…}. It is created if
@@ -153,13 +164,13 @@ public final class TransactionalFileSink<T>
   }
 
   /**
-   * Reports only the directory's URI, without any user name or password. It reports no delay,
-   * because the runtime measures that itself.
+   * Reports the committed records and the directory's URI, without any user name or password. It
+   * reports no delay, because the runtime measures that itself.
    */
   @Override
   public Optional<DeliveryProgress> deliveryProgress() {
     String named = directory.toString().replaceFirst("//[^/]*@", "//").replaceFirst("\\?.*", "");
-    return Optional.of(new DeliveryProgress(named, -1, Duration.ZERO, -1, 0));
+    return Optional.of(new DeliveryProgress(named, -1, Duration.ZERO, delivered.get(), 0));
   }
 
   /**
@@ -300,6 +311,7 @@ public final class TransactionalFileSink<T>
       files.put(subdirectory, open);
     }
     open.write(record);
+    written++;
     if (spool != null && open.length() >= Spool.FILE_BYTES) {
       endEarly(subdirectory);
     }
@@ -338,6 +350,8 @@ public final class TransactionalFileSink<T>
         .ifPresent(warning -> log.warn("the file sink {} {}", owner.operatorId(), warning));
     byte[] transaction = describe(ended);
     ended.clear();
+    uncommitted.put(ByteBuffer.wrap(transaction), written);
+    written = 0;
     if (spool == null) {
       marks().label();
     }
@@ -358,6 +372,8 @@ public final class TransactionalFileSink<T>
   @Override
   public void commit(byte[] transaction) throws IOException {
     marks().commit(names(transaction));
+    delivered.addAndGet(
+        Objects.requireNonNullElse(uncommitted.remove(ByteBuffer.wrap(transaction)), 0L));
   }
 
   private CommitMarks marks() {

@@ -46,6 +46,20 @@ class TransactionalFileSinkTest {
   }
 
   @Test
+  void aRecordCountsAsDeliveredOnceItIsCommitted() throws Exception {
+    try (TransactionalFileSink<String> sink = open(0, 1)) {
+      sink.write("a");
+      sink.write("b");
+      byte[] first = sink.prepare(1).orElseThrow();
+      sink.write("c");
+      assertEquals(0, sink.deliveryProgress().orElseThrow().deliveredRecords());
+      sink.commit(first.clone());
+      sink.commit(first.clone());
+      assertEquals(2, sink.deliveryProgress().orElseThrow().deliveredRecords());
+    }
+  }
+
+  @Test
   void nothingIsVisibleBeforeItsCommit() throws Exception {
     try (TransactionalFileSink<String> sink = open(0, 1)) {
       sink.write("a");
