@@ -15,13 +15,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until a job's upgrade, rescale or stop has ended. The cluster carries them through by
+ * Waits until a job's upgrade, rescale, move or stop has ended. The cluster carries them through by
  * itself, so it does not matter to them whether anybody waits.
  *
  * @param timeoutSeconds how long to wait without progress
  * @param progress receives a line when the change enters another step
  */
-record ChangeWatch(AdminClient client, int timeoutSeconds, Consumer<String> progress) {
+public record ChangeWatch(AdminClient client, int timeoutSeconds, Consumer<String> progress) {
   private static final long POLL_MILLIS = 100;
 
   /** Returns whether the job is being upgraded or rescaled, or is about to end. */
@@ -119,6 +119,27 @@ record ChangeWatch(AdminClient client, int timeoutSeconds, Consumer<String> prog
             any ->
                 after.parallelism().equals(before.parallelism())
                     && after.reasonAt() != before.reasonAt());
+  }
+
+  /**
+   * Returns a moved job once it has left its agents, and runs, fails, waits for slots or has ended.
+   */
+  public JobInfo moved(long id) throws InterruptedException {
+    until(id, job -> !isMoving(id), job -> "");
+    return until(
+        id,
+        job ->
+            job.state().equals("RUNNING")
+                || job.hasEnded()
+                || job.waitsFor() != null
+                || job.failing() != null,
+        job -> "");
+  }
+
+  private boolean isMoving(long id) throws InterruptedException {
+    return client.pools().stream()
+        .flatMap(pool -> pool.jobs().stream())
+        .anyMatch(job -> job.id() == id && job.moving());
   }
 
   private JobInfo until(long id, Condition done, Function<JobInfo, String> steps)

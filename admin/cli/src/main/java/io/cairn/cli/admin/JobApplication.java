@@ -188,8 +188,8 @@ final class JobApplication {
       client.job(job.id()).moveToPool(pool);
       if (options.waits() || change.action() != Action.MOVE) {
         JobInfo moved =
-            new MoveWait(client, options.timeoutSeconds(), watch.progress()).await(job.id());
-        steps.say(List.of(MoveWait.outcome(moved)));
+            new ChangeWatch(client, options.timeoutSeconds(), watch.progress()).moved(job.id());
+        steps.say(List.of(JobMoveCommand.outcome(moved)));
       }
     }
   }

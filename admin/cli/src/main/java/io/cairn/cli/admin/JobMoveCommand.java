@@ -60,14 +60,23 @@ final class JobMoveCommand implements Callable<Integer> {
     JobInfo moved =
         admin.ask(
             client ->
-                new MoveWait(
+                new ChangeWatch(
                         client.retryingFor(Deployments.PATIENCE),
                         seconds,
                         CopyWatch.standardError(spec))
-                    .await(before.id()));
-    admin.show(spec, moved, shown -> List.of(MoveWait.outcome(moved)));
+                    .moved(before.id()));
+    admin.show(spec, moved, shown -> List.of(outcome(moved)));
     return moved.state().equals("RUNNING") || moved.state().equals("FINISHED")
         ? ExitCode.OK
         : ExitCode.FAILED;
+  }
+
+  /** Says where a job is after its move. */
+  static String outcome(JobInfo job) {
+    String why =
+        job.waitsFor() != null ? job.waitsFor() : job.state().equals("RUNNING") ? "" : job.reason();
+    return "%s is %s in the pool %s%s"
+        .formatted(
+            job.name(), job.state(), Pools.checked(job.pool()), why.isEmpty() ? "" : ": " + why);
   }
 }

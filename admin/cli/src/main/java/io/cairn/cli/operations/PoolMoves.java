@@ -4,7 +4,7 @@ import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.CliException;
-import io.cairn.cli.admin.MoveWait;
+import io.cairn.cli.admin.ChangeWatch;
 import io.cairn.process.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ record PoolMoves(AdminClient client, int seconds, Consumer<String> notes) {
         notes.accept(move.job().name() + " stays: " + e.getMessage());
         continue;
       }
-      JobInfo job = new MoveWait(client, seconds, notes).await(move.job().id());
+      JobInfo job = new ChangeWatch(client, seconds, notes).moved(move.job().id());
       if (!Set.of("RUNNING", "FINISHED", "CANCELLED").contains(job.state())) {
         throw new CliException(
             ExitCode.FAILED,

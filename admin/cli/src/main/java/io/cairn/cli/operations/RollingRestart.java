@@ -8,8 +8,8 @@ import io.cairn.admin.answer.HealthInfo;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.PoolInfo;
 import io.cairn.cli.CliException;
+import io.cairn.cli.admin.ChangeWatch;
 import io.cairn.cli.admin.DrainWait;
-import io.cairn.cli.admin.MoveWait;
 import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.wanted.Deployments;
 import io.cairn.coordinator.state.value.RuleLevel;
@@ -137,10 +137,10 @@ final class RollingRestart {
     if (admin.ask(AdminClient::cluster).formatLevel() < RuleLevel.POOLS) {
       return List.of();
     }
-    MoveWait wait = new MoveWait(moves().client(), seconds, notes);
+    ChangeWatch wait = new ChangeWatch(moves().client(), seconds, notes);
     for (JobInfo job : admin.ask(AdminClient::jobs)) {
       if (Set.of("RESTARTING", "DEPLOYING").contains(job.state()) && !unwell.contains(job.name())) {
-        admin.ask(client -> wait.await(job.id()));
+        admin.ask(client -> wait.moved(job.id()));
       }
     }
     return admin.ask(AdminClient::pools);
