@@ -7,6 +7,7 @@ import io.cairn.benchmarks.coordinator.CoordinatorBench;
 import io.cairn.benchmarks.formats.FormatsCommand;
 import io.cairn.benchmarks.kafka.KafkaCommand;
 import io.cairn.benchmarks.nexmark.NexmarkCommand;
+import io.cairn.benchmarks.release.CommandTimes;
 import io.cairn.benchmarks.release.FormsCommand;
 import io.cairn.benchmarks.release.ReleaseCommand;
 import io.cairn.benchmarks.runtime.BusyMachineCommand;
@@ -38,6 +39,7 @@ import picocli.CommandLine.Command;
       PausesCommand.class,
       UnalignedCommand.class,
       ReleaseCommand.class,
+      CommandTimes.class,
       BusyMachineCommand.class,
       AgeingCommand.class,
       FormsCommand.class,

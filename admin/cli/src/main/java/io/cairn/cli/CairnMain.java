@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IHelpSectionRenderer;
@@ -60,7 +61,11 @@ public final class CairnMain implements Runnable {
   /** Runs one command, and exits with one of the codes of {@link ExitCode}. */
   public static void main(String[] args) {
     CommonPool.prepare();
-    CommandLine line = line(args.length == 0 ? "" : args[0]);
+    // The search for Groovy would open every jar of the class path.
+    System.setProperty("picocli.disable.closures", "true");
+    CompletableFuture<Void> preloaded = ClientPreloading.begin(List.of(args));
+    CommandLine line = line(List.of(args));
+    preloaded.join();
     int code = line.execute(args);
     System.out.flush();
     endHttpClients();
@@ -80,14 +85,14 @@ public final class CairnMain implements Runnable {
 
   /** Returns picocli's command-line parser with all subcommands registered, for tests. */
   public static CommandLine commandLine() {
-    return line("");
+    return line(List.of());
   }
 
-  private static CommandLine line(String firstWord) {
+  private static CommandLine line(List<String> words) {
     nameExamples(System.getProperty("cairn.home", ""));
     CairnMain main = new CairnMain();
     CommandLine line = new CommandLine(main);
-    Subcommands.addFor(firstWord, line);
+    Subcommands.addFor(words, line);
     int columns = Look.ofThisProcess(false).columns();
     line.setUsageHelpWidth(Math.max(NARROWEST_HELP, Math.min(Table.WIDTH, columns)));
     line.setColorScheme(CommandLine.Help.defaultColorScheme(Colours.helpAnsi()));

@@ -85,13 +85,15 @@ final class Subcommands {
 
   /** Registers all subcommands. */
   static void addAll(CommandLine line) {
-    NAMES.forEach(name -> of(name).ifPresent(type -> add(line, name, type)));
+    NAMES.forEach(name -> of(name).ifPresent(type -> add(line, name, "", type)));
   }
 
-  private static void add(CommandLine line, String name, Class<?> type) {
+  private static void add(CommandLine line, String name, String second, Class<?> type) {
     line.addSubcommand(name, type);
     if (name.equals("state")) {
       KeyOption.rename(Objects.requireNonNull(line.getSubcommands().get(name)));
+    } else if (name.equals("job")) {
+      JobCommand.addSubcommands(Objects.requireNonNull(line.getSubcommands().get(name)), second);
     }
   }
 
@@ -112,9 +114,11 @@ final class Subcommands {
    * Registers the subcommand that the user typed as the first argument. If that argument is not the
    * name of a subcommand, registers all subcommands.
    */
-  static void addFor(String typed, CommandLine line) {
+  static void addFor(List<String> words, CommandLine line) {
+    String typed = words.isEmpty() ? "" : words.get(0);
+    String second = words.size() < 2 ? "" : words.get(1);
     if (NAMES.contains(typed) && !typed.equals(COMPLETION)) {
-      of(typed).ifPresentOrElse(type -> add(line, typed, type), () -> addAll(line));
+      of(typed).ifPresentOrElse(type -> add(line, typed, second, type), () -> addAll(line));
     } else if (!VERSION.contains(typed)) {
       addAll(line);
     }

@@ -11,6 +11,7 @@ import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
 import io.cairn.coordinator.state.value.Pools;
 import io.cairn.process.ExitCode;
+import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -33,28 +34,42 @@ import picocli.CommandLine.Spec;
     description = "Create, list, submit, upgrade, roll back, rescale and stop jobs.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = {
-      JobNewCommand.class,
-      JobSubmitCommand.class,
-      JobApplyCommand.class,
-      JobUpgradeCommand.class,
-      JobRollbackCommand.class,
-      JobVersionsCommand.class,
-      JobRestoreCommand.class,
-      JobShowCommand.class,
-      JobLogsCommand.class,
-      JobTapCommand.class,
-      JobProfileCommand.class,
-      JobUsageCommand.class,
-      JobRescaleCommand.class,
-      JobMoveCommand.class,
-      JobSetCommand.class,
-      JobBadRecordsCommand.class,
-      JobVerbs.Restart.class,
-      JobVerbs.Cancel.class
-    })
+    addMethodSubcommands = false)
 public final class JobCommand implements Runnable {
+  private static final List<Class<?>> CLASSES =
+      List.of(
+          JobNewCommand.class,
+          JobSubmitCommand.class,
+          JobApplyCommand.class,
+          JobUpgradeCommand.class,
+          JobRollbackCommand.class,
+          JobVersionsCommand.class,
+          JobRestoreCommand.class,
+          JobShowCommand.class,
+          JobLogsCommand.class,
+          JobTapCommand.class,
+          JobProfileCommand.class,
+          JobUsageCommand.class,
+          JobRescaleCommand.class,
+          JobMoveCommand.class,
+          JobSetCommand.class,
+          JobBadRecordsCommand.class,
+          JobVerbs.Restart.class,
+          JobVerbs.Cancel.class);
+
   @Spec private CommandSpec spec = CommandSpec.create();
+
+  /**
+   * Registers the subcommand of this name, or all if there is none. Reading the options of all
+   * takes a sixth of a short command's time.
+   */
+  public static void addSubcommands(CommandLine job, String typed) {
+    List<AnnotatedElement> all = new ArrayList<>(CLASSES);
+    all.addAll(CommandLine.getCommandMethods(JobCommand.class, null));
+    List<AnnotatedElement> named =
+        all.stream().filter(one -> one.getAnnotation(Command.class).name().equals(typed)).toList();
+    (named.isEmpty() ? all : named).forEach(job::addSubcommand);
+  }
 
   @Override
   public void run() {

@@ -15,18 +15,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Reads the status of a cluster from the admin API.
  *
- * <p>Each request is sent in two forms at the same time. One is a linearizable read, which a
- * majority of the coordinators must confirm. The other is a stale read, which one coordinator
- * answers alone. Thus, if the linearizable read fails for lack of a majority, the stale response is
- * already there as a fallback.
+ * <p>The requests are linearizable reads, which a majority of the coordinators must confirm. If
+ * they take long, they are also sent as stale reads, which one coordinator answers alone. Thus, if
+ * they fail for lack of a majority, the stale responses are already there as a fallback.
  */
 final class StatusReader implements AutoCloseable {
   /**
@@ -36,6 +37,9 @@ final class StatusReader implements AutoCloseable {
   static final int MAX_DETAILED = 8;
 
   private static final int RECENT_CHECKPOINTS = 20;
+
+  /** A second list of hundreds of jobs would delay the first. */
+  private static final long STALE_AFTER_MILLIS = 1_000;
 
   private final AdminClient client;
   private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("status"));
@@ -59,7 +63,13 @@ final class StatusReader implements AutoCloseable {
    */
   ClusterStatus read() throws InterruptedException {
     Asked confirmed = ask(client);
-    Asked known = ask(client.stale());
+    CountDownLatch refused = new CountDownLatch(1);
+    Future<Asked> known =
+        threads.submit(
+            () -> {
+              boolean unused = refused.await(STALE_AFTER_MILLIS, TimeUnit.MILLISECONDS);
+              return ask(client.stale());
+            });
     Future<List<AgentInfo>> agents = threads.submit(client::agents);
     List<String> problems = new ArrayList<>();
     Answers answers;
@@ -67,8 +77,9 @@ final class StatusReader implements AutoCloseable {
     try {
       answers = answers(confirmed);
     } catch (AdminException noMajority) {
+      refused.countDown();
       reader = client.stale();
-      answers = alone(known, noMajority);
+      answers = alone(result(known), noMajority);
       problems.add(
           (Majority.answers(answers.health().members())
                   ? "a majority is too busy to confirm this status: "
