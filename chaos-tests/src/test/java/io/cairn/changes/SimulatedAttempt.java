@@ -191,6 +191,7 @@ final class SimulatedAttempt implements TaskDirectories, TaskListener {
             cause instanceof IncompatibleStateException,
             false,
             "",
+            false,
             false));
   }
 

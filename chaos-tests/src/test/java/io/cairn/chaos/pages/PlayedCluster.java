@@ -263,6 +263,7 @@ public final class PlayedCluster implements AutoCloseable {
               false,
               false,
               "",
+              false,
               false));
     }
     log.append(playedUntil, events);

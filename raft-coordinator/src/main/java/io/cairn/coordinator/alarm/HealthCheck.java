@@ -148,16 +148,12 @@ public final class HealthCheck {
   }
 
   private void requireMajority(List<Answer> answers, CompletableFuture<ClusterState> read) {
-    long gone = answers.stream().filter(each -> isNotRunning(each.failure())).count();
+    long gone = answers.stream().filter(Answer::absent).count();
     if (gone > (answers.size() - 1) / 2) {
       read.completeExceptionally(
           new NotLeaderException(
               "no majority: " + gone + " of " + answers.size() + " coordinators are not running"));
     }
-  }
-
-  private static boolean isNotRunning(String failure) {
-    return failure.startsWith(Failures.REFUSED) || failure.startsWith(Failures.DISK_FULL);
   }
 
   private static Duration bounded(Duration left) {
@@ -202,9 +198,14 @@ public final class HealthCheck {
     if (failure == null && status != null) {
       // Older releases do not send their time.
       long ahead = status.wallMillis() == 0 ? 0 : status.wallMillis() - System.currentTimeMillis();
-      return new Answer(member, status, "", ahead);
+      return new Answer(member, status, "", ahead, false);
     }
     String why = failure == null ? "no answer" : Failures.summary(failure);
-    return new Answer(member, null, Failures.isOfName(why) ? why : why + " at " + member.admin());
+    return new Answer(
+        member,
+        null,
+        Failures.isOfName(why) ? why : why + " at " + member.admin(),
+        0,
+        failure != null && Failures.provesAbsence(failure));
   }
 }

@@ -51,11 +51,16 @@ public final class ReplicaComparison {
    *
    * @param clockAheadMillis how far that coordinator's clock was ahead of the local clock when the
    *     answer arrived
+   * @param absent whether the failure proves that it takes no part in elections
    */
   record Answer(
-      ClusterMember member, @Nullable ReplicaInfo status, String failure, long clockAheadMillis) {
+      ClusterMember member,
+      @Nullable ReplicaInfo status,
+      String failure,
+      long clockAheadMillis,
+      boolean absent) {
     Answer(ClusterMember member, @Nullable ReplicaInfo status, String failure) {
-      this(member, status, failure, 0);
+      this(member, status, failure, 0, false);
     }
 
     /** Collects one kind of observations from all answers. */

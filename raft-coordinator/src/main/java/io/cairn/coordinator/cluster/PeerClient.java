@@ -85,7 +85,7 @@ public final class PeerClient {
                   + "the same on both"));
     }
     if (response.statusCode() == 503 && response.body().contains(Failures.DISK_FULL_CODE)) {
-      return CompletableFuture.failedFuture(new IOException(Failures.DISK_FULL));
+      return CompletableFuture.failedFuture(new Failures.DiskFullException());
     }
     if (response.statusCode() != 200) {
       return CompletableFuture.failedFuture(

@@ -42,7 +42,22 @@ public final class Failures {
           "host name .*is not known here|UnknownHost|Name or service not known|in name"
               + " resolution|Name does not resolve");
 
+  /** The answer of such a coordinator. */
+  public static final class DiskFullException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    public DiskFullException() {
+      super(DISK_FULL);
+    }
+  }
+
   private Failures() {}
+
+  /** Returns whether a failed request proves that the coordinator takes no part in elections. */
+  public static boolean provesAbsence(Throwable failure) {
+    Throwable cause = Futures.unwrap(failure);
+    return cause instanceof ConnectException || cause instanceof DiskFullException;
+  }
 
   /** Returns whether the text of a failure says that a host name does not resolve. */
   public static boolean isOfName(String why) {

@@ -107,8 +107,8 @@ public final class TimedProposals implements ReplicatedState {
   }
 
   @Override
-  public void explainHandover(String reason) {
-    replica.explainHandover(reason);
+  public void explainHandover(String reason, boolean lacksAgents) {
+    replica.explainHandover(reason, lacksAgents);
   }
 
   @Override

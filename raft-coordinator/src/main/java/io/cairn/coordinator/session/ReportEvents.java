@@ -5,6 +5,7 @@ import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.codec.AckRunCodec;
 import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.sickness.WordedCauses;
 import io.cairn.coordinator.state.event.Batch;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
@@ -16,7 +17,6 @@ import io.cairn.protocol.v1.AgentReport;
 import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.protocol.v1.SinkCommitted;
 import io.cairn.protocol.v1.TaskStatusUpdate;
-import io.cairn.storage.blob.StoreTrouble;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,10 +40,16 @@ final class ReportEvents {
     for (TaskStatusUpdate status : report.getStatusesList()) {
       JobEvent.TaskStatusUpdate given = RecordCodec.decode(JobEvent.TaskStatusUpdate.class, status);
       boolean ends = given.phase() == TaskPhase.FAILED;
+      boolean refused =
+          status.hasOfStore()
+              ? given.uploadRefused()
+              : WordedCauses.isRefusedUpload(given.reason());
       events.add(
           marked(given, status, formatLevel)
               .with(ends ? SalvageWait.OFFERED : SalvageWait.NONE)
-              .withStoreOutage(blamesStore(given, status, storeIsOut)));
+              .withCause(
+                  blamesStore(given, status, storeIsOut),
+                  refused && formatLevel >= SinceLevel.OUTCOMES));
     }
     for (CheckpointComplete ack : report.getAcksList()) {
       events.add(RecordCodec.decode(CheckpointEvent.CheckpointComplete.class, ack));
@@ -79,8 +85,7 @@ final class ReportEvents {
    */
   private static boolean blamesStore(
       JobEvent.TaskStatusUpdate status, TaskStatusUpdate sent, boolean storeIsOut) {
-    boolean told =
-        sent.hasOfStore() ? sent.getOfStore() : StoreTrouble.namedIn(status.reason()).isPresent();
+    boolean told = sent.hasOfStore() ? sent.getOfStore() : WordedCauses.isOfStore(status.reason());
     return (status.phase() == TaskPhase.FAILED || status.phase() == TaskPhase.DECLINED)
         && (storeIsOut || told);
   }

@@ -1,8 +1,8 @@
 package io.cairn.coordinator.sickness;
 
-import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.failure.Failure;
+import io.cairn.coordinator.state.failure.JobCause;
 import io.cairn.coordinator.state.member.Exclusion;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.ClusterState;
@@ -11,7 +11,6 @@ import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.AgentId;
-import io.cairn.storage.blob.StoreTrouble;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -30,11 +29,11 @@ public final class FailurePlaces {
 
   private FailurePlaces() {}
 
-  /** The history of an older format level has only the text. */
-  private static boolean isOfStore(ClusterState state, Failure group) {
-    return state.hasLevel(SinceLevel.OUTCOMES)
-        ? group.storeOutage()
-        : StoreTrouble.namedIn(group.reason()).isPresent();
+  private static boolean isOfStore(Failure group) {
+    JobCause cause = group.cause();
+    return cause == null
+        ? WordedCauses.isOfStore(group.reason())
+        : cause.code() == JobCause.Code.STORE_OUTAGE;
   }
 
   /** Returns the recent failures of the job that an agent may have caused. */
@@ -42,9 +41,7 @@ public final class FailurePlaces {
     List<Evidence.Failures> all = new ArrayList<>();
     for (Failure group : job.counters().history().groups()) {
       // A task that has only lost contact with another one has no stack trace.
-      if (age(state, group.last()) > RECENT_MILLIS
-          || group.trace().isEmpty()
-          || isOfStore(state, group)) {
+      if (age(state, group.last()) > RECENT_MILLIS || group.trace().isEmpty() || isOfStore(group)) {
         continue;
       }
       List<String> places =

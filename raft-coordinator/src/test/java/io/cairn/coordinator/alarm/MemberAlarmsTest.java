@@ -63,7 +63,8 @@ class MemberAlarmsTest {
         """
         critical cluster: no coordinator leads
         critical c1: does not answer; no majority is left
-        critical c2: does not answer; no majority is left""",
+        critical c2: does not answer; no majority is left\
+        """,
         told(members(gone, gone, Verdict.OK)));
   }
 
@@ -107,7 +108,7 @@ class MemberAlarmsTest {
     for (int i = 0; i < ahead.length; i++) {
       ClusterMember member = new ClusterMember(members.get(i).id(), ANY, ANY, ANY);
       ReplicaInfo status = Answers.read("{}", ReplicaInfo.class);
-      answers.add(new ReplicaComparison.Answer(member, status, "", ahead[i]));
+      answers.add(new ReplicaComparison.Answer(member, status, "", ahead[i], false));
     }
     return String.join(
         "\n",
@@ -123,12 +124,14 @@ class MemberAlarmsTest {
         """
         critical cluster: no coordinator leads
         critical c2: does not answer; no majority is left
-        critical c3: does not answer; no majority is left""",
+        critical c3: does not answer; no majority is left\
+        """,
         told(false, alone));
     assertEquals(
         """
         warning c2: does not answer; a majority still decides
-        warning c3: does not answer; a majority still decides""",
+        warning c3: does not answer; a majority still decides\
+        """,
         told(true, alone));
   }
 }

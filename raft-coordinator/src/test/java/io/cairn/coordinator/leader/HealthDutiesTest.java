@@ -311,12 +311,13 @@ class HealthDutiesTest {
       }
       s.apply(
           new JobEvent.TaskStatusUpdate(
-              JOB,
-              s.job().attemptNumber(),
-              s.placement().indexOf(agent),
-              TaskPhase.DECLINED,
-              s.job().lastCheckpoint(),
-              "its snapshot cannot be uploaded: denied"));
+                  JOB,
+                  s.job().attemptNumber(),
+                  s.placement().indexOf(agent),
+                  TaskPhase.DECLINED,
+                  s.job().lastCheckpoint(),
+                  "denied")
+              .withCause(false, true));
       pass(6);
     }
     assertEquals(sick, isBarred());

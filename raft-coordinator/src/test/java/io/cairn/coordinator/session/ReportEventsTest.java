@@ -64,6 +64,20 @@ final class ReportEventsTest {
     assertEquals(ofStore, event(status, 16).storeOutage());
   }
 
+  @Test
+  void onlyAnAgentWithoutCodesIsJudgedByItsWordsForAnUpload() {
+    TaskStatusUpdate.Builder status =
+        TaskStatusUpdate.newBuilder()
+            .setJobId(1)
+            .setAttempt(1)
+            .setPhase(TaskPhase.TASK_PHASE_DECLINED)
+            .setReason("its snapshot cannot be uploaded: no");
+    assertTrue(event(status, 16).uploadRefused());
+    assertFalse(event(status, 15).uploadRefused());
+    assertFalse(event(status.setOfStore(false), 16).uploadRefused());
+    assertTrue(event(status.setReason("no").setUploadRefused(true), 16).uploadRefused());
+  }
+
   private static boolean blamesStore(TaskPhase phase, String reason, boolean storeIsOut) {
     TaskStatusUpdate.Builder status =
         TaskStatusUpdate.newBuilder().setJobId(1).setAttempt(1).setPhase(phase).setReason(reason);

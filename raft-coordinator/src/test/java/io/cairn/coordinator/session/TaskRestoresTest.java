@@ -73,6 +73,7 @@ class TaskRestoresTest {
         true,
         false,
         "",
+        false,
         false);
   }
 

@@ -3,9 +3,11 @@ package io.cairn.storage.blob;
 import java.nio.file.AccessDeniedException;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.hadoop.security.AccessControlException;
 
 /**
@@ -115,6 +117,14 @@ public enum StoreTrouble {
         .findFirst();
   }
 
+  /** Returns the trouble with which an exception or one of its causes is marked. */
+  public static Optional<StoreTrouble> behind(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .limit(Outages.MAX_CAUSES)
+        .flatMap(link -> of(link).stream())
+        .findFirst();
+  }
+
   /**
    * Returns the trouble whose cause a text names. That serves advice, and the reports of releases
    * before 0.8.0, which have only the text.
@@ -145,11 +155,9 @@ public enum StoreTrouble {
         .filter(full -> message.contains("The directory item limit of "));
   }
 
-  /**
-   * Returns whether a text names a limit, which neither a restart nor another agent gets around.
-   */
-  public static boolean isLimit(String text) {
-    return text.contains(QUOTA.cause) || text.contains(DIRECTORY_FULL.cause);
+  /** Returns whether this is a limit, which neither a restart nor another agent gets around. */
+  public boolean isLimit() {
+    return this == QUOTA || this == DIRECTORY_FULL;
   }
 
   /** Returns the trouble that an HTTP status and an error code of S3 stand for. */
@@ -174,7 +182,7 @@ public enum StoreTrouble {
    * accepted the credentials. Other files may then still be usable.
    */
   public static boolean isDenial(Throwable failure) {
-    Optional<StoreTrouble> named = namedIn(String.valueOf(failure.getMessage()));
+    Optional<StoreTrouble> named = behind(failure);
     if (named.isPresent()) {
       return named.get().isDenial();
     }

@@ -150,13 +150,15 @@ public final class AgentReporter implements SnapshotReports {
   }
 
   @Override
-  public void declined(SnapshotId id, String reason, boolean ofStore) {
+  public void declined(SnapshotId id, String reason, Blame blame) {
     meters.declined();
     // What follows the class of an exception is not Cairn's own text.
     Matcher own = OWN_TEXT.matcher(reason);
     SafePhrases phrases = SafePhrases.of(List.of(own.lookingAt() ? own.group() : ""));
     send(
-        status(id, TaskPhase.TASK_PHASE_DECLINED).setOfStore(ofStore),
+        status(id, TaskPhase.TASK_PHASE_DECLINED)
+            .setOfStore(blame.store())
+            .setUploadRefused(blame.upload()),
         phrases.plus(SafePhrases.SYSTEM).mark(reason));
   }
 

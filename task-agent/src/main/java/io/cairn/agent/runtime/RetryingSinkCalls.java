@@ -162,7 +162,7 @@ final class RetryingSinkCalls implements SinkCalls {
       } catch (IOException e) {
         boolean denied =
             e instanceof BlobRefusedException
-                && !StoreTrouble.isLimit(String.valueOf(e.getMessage()));
+                && StoreTrouble.behind(e).filter(StoreTrouble::isLimit).isEmpty();
         refusals = denied ? refusals + 1 : 0;
         if (refusals >= MOST_REFUSALS) {
           end(e);

@@ -15,6 +15,7 @@ import io.cairn.protocol.v1.RunningCheckpoint;
 import io.cairn.protocol.v1.SnapshotHandle;
 import io.cairn.protocol.v1.SnapshotStats;
 import io.cairn.protocol.v1.UploadProgress;
+import io.cairn.storage.blob.StoreTrouble;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.snapshot.SegmentUploader;
 import io.cairn.storage.snapshot.StoredSnapshot;
@@ -61,8 +62,6 @@ import org.jspecify.annotations.Nullable;
  * pool runs the deletions, and the receipt writes that follow an upload.
  */
 public final class SnapshotPipeline {
-
-  private static final String NOT_UPLOADED = "its snapshot cannot be uploaded";
 
   private final String agentId;
   private final LocalSnapshots local;
@@ -155,7 +154,7 @@ public final class SnapshotPipeline {
    * keeps running. Any thread may call this method.
    */
   public void declined(SnapshotId id, String reason) {
-    reports.declined(id, reason, false);
+    reports.declined(id, reason, new SnapshotReports.Blame(false, false));
     workers.execute(() -> local.delete(id));
   }
 
@@ -341,7 +340,7 @@ public final class SnapshotPipeline {
                   }
                 });
           } catch (IOException e) {
-            agentThread.execute(() -> failed(id, "its local snapshot cannot be read again", e));
+            agentThread.execute(() -> failed(id, false, e));
           }
         });
   }
@@ -401,7 +400,7 @@ public final class SnapshotPipeline {
             .whenCompleteAsync(
                 (stored, failure) -> {
                   if (failure != null) {
-                    agentThread.execute(() -> failed(id, NOT_UPLOADED, failure));
+                    agentThread.execute(() -> failed(id, true, failure));
                   } else {
                     finishOrFail(id, upload, stored, Duration.ofNanos(System.nanoTime() - begun));
                   }
@@ -417,7 +416,7 @@ public final class SnapshotPipeline {
     try {
       finish(id, upload, stored, took);
     } catch (IOException | RuntimeException | Error e) {
-      agentThread.execute(() -> failed(id, NOT_UPLOADED, e));
+      agentThread.execute(() -> failed(id, true, e));
     }
   }
 
@@ -454,13 +453,18 @@ public final class SnapshotPipeline {
         .build();
   }
 
-  private void failed(SnapshotId id, String what, Throwable failure) {
+  private void failed(SnapshotId id, boolean uploading, Throwable failure) {
     uploads.remove(id);
     JobUploads<Reusable> job = jobs.get(id.jobId());
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (job != null && job.failed(id) && !(cause instanceof CancellationException)) {
       Thrown.ByJob copy = Thrown.copyOf(cause == null ? failure : cause);
-      reports.declined(id, what + ": " + copy.line(), copy.storeTrouble().isPresent());
+      String what =
+          uploading ? "its snapshot cannot be uploaded" : "its local snapshot cannot be read again";
+      Optional<StoreTrouble> trouble = copy.storeTrouble();
+      boolean refused = uploading && trouble.filter(StoreTrouble::isLimit).isEmpty();
+      reports.declined(
+          id, what + ": " + copy.line(), new SnapshotReports.Blame(trouble.isPresent(), refused));
     }
   }
 }

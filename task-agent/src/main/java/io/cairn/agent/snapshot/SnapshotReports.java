@@ -25,5 +25,13 @@ public interface SnapshotReports {
   void complete(CheckpointComplete ack);
 
   /** Called when a snapshot could not be taken, or can never be uploaded. */
-  void declined(SnapshotId id, String reason, boolean ofStore);
+  void declined(SnapshotId id, String reason, Blame blame);
+
+  /**
+   * What a decline is blamed on.
+   *
+   * @param store whether a known trouble of the store has caused it
+   * @param upload whether the upload has failed, and not at a limit of the store
+   */
+  record Blame(boolean store, boolean upload) {}
 }

@@ -65,7 +65,7 @@ class RetryingSinkCallsTest {
         () -> {
           if (tries.incrementAndGet() <= 5) {
             throw new BlobRefusedException(
-                "pending/a", new IOException(StoreTrouble.QUOTA.cause()));
+                "pending/a", StoreTrouble.QUOTA.marking(new IOException("full")));
           }
         });
     CompletableFuture.anyOf(sinkCalls.done(), failure).get();

@@ -134,7 +134,7 @@ class PipelineUploadsTest implements SnapshotReports {
   }
 
   @Override
-  public void declined(SnapshotId id, String reason, boolean ofStore) {
+  public void declined(SnapshotId id, String reason, Blame blame) {
     throw new AssertionError(id + " declined: " + reason);
   }
 }

@@ -194,7 +194,7 @@ class SnapshotPipelineTest {
     }
 
     @Override
-    public void declined(SnapshotId id, String reason, boolean ofStore) {
+    public void declined(SnapshotId id, String reason, Blame blame) {
       throw new AssertionError(id + " declined: " + reason);
     }
   }

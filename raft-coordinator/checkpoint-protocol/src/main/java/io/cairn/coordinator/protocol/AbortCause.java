@@ -11,8 +11,10 @@ import io.cairn.coordinator.protocol.value.Utf8;
  *     timeout, it is the lowest-numbered task that had not acknowledged. The value is {@link
  *     #NO_TASK} if no single task caused the abort
  * @param who the user who aborted the checkpoint; empty if no user did
+ * @param uploadRefused whether the task has declined because its upload has failed
  */
-public record AbortCause(AbortReason reason, String detail, int task, String who) {
+public record AbortCause(
+    AbortReason reason, String detail, int task, String who, boolean uploadRefused) {
   /** Means that no single task caused the abort. */
   public static final int NO_TASK = -1;
 
@@ -21,6 +23,10 @@ public record AbortCause(AbortReason reason, String detail, int task, String who
   /** Shortens the detail to its limit. */
   public AbortCause {
     detail = Utf8.cut(detail, MAX_DETAIL_BYTES);
+  }
+
+  public AbortCause(AbortReason reason, String detail, int task, String who) {
+    this(reason, detail, task, who, false);
   }
 
   public static AbortCause of(AbortReason reason, String detail) {
@@ -32,7 +38,7 @@ public record AbortCause(AbortReason reason, String detail, int task, String who
   }
 
   public AbortCause withDetail(String now) {
-    return new AbortCause(reason, now, task, who);
+    return new AbortCause(reason, now, task, who, uploadRefused);
   }
 
   /** Returns whether a single task caused the abort. */

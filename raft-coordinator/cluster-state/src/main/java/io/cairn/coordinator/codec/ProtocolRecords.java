@@ -138,13 +138,14 @@ final class ProtocolRecords {
       @Field(12) AbortReason reason,
       @Field(13) String detail,
       @Field(value = 22, absent = AbortCause.NO_TASK) int task,
-      @Field(23) String who) {
+      @Field(23) String who,
+      @Field(value = 51, level = SinceLevel.OUTCOMES) boolean uploadRefused) {
     static Cause of(AbortCause of) {
-      return new Cause(of.reason(), of.detail(), of.task(), of.who());
+      return new Cause(of.reason(), of.detail(), of.task(), of.who(), of.uploadRefused());
     }
 
     AbortCause read() {
-      return new AbortCause(reason, detail, task, who);
+      return new AbortCause(reason, detail, task, who, uploadRefused);
     }
   }
 

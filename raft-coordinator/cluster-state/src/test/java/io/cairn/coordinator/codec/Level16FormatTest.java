@@ -18,11 +18,13 @@ import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.state.event.OldLogEvent;
+import io.cairn.coordinator.state.failure.JobCause;
 import io.cairn.coordinator.state.member.CounterFloors;
 import io.cairn.coordinator.state.model.CheckpointTimings;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.Operation;
 import io.cairn.coordinator.state.model.Placement;
 import io.cairn.coordinator.state.model.RestoreWish;
 import io.cairn.coordinator.state.model.UnfencedJobs;
@@ -73,6 +75,7 @@ class Level16FormatTest {
     events.add(new CheckpointEvent.AckRun(JOB, new Attempt(1), new CheckpointId(1), acks));
     events.add(new CheckpointEvent.MetadataDurable(JOB, new CheckpointId(1), 100, 1, true, 3));
     events.addAll(timedCheckpoint(spec));
+    events.addAll(outcomes());
     events.add(Samples.status(1, 1, 0, TaskPhase.FAILED, 0));
     var run = new CheckpointEvent.AckRun(JOB, new Attempt(1), new CheckpointId(1), acks);
     events.add(
@@ -89,6 +92,18 @@ class Level16FormatTest {
                     new MetadataStamp(100, 1),
                     true))));
     return events;
+  }
+
+  /** The second job's savepoint fails at its upload, the job restarts, and the leader changes. */
+  private static List<Event> outcomes() {
+    int tasks = Samples.pipeline("timed", 2).graph().taskCount();
+    return List.of(
+        Samples.savepoint(2, "refused", "r2"),
+        ((JobEvent.TaskStatusUpdate) Samples.status(2, 1, 0, TaskPhase.DECLINED, 2))
+            .withCause(true, true),
+        Samples.status(2, 1, 0, TaskPhase.FAILED, 0),
+        Samples.start(2, 1, 1, tasks, new Placement(AGENT, new Incarnation(1))),
+        new MemberEvent.LeaderStarted(2, "c2", "c1 handed over", 9, true));
   }
 
   /** A second job has a commit goal, and completes a checkpoint whose steps are timed. */
@@ -150,5 +165,19 @@ class Level16FormatTest {
     CheckpointTimings timings = state.existing(TIMED).timings();
     assertEquals(OptionalLong.of(120), timings.intervalFor(200));
     assertEquals(7, timings.slowest().get(0).totalMillis());
+  }
+
+  @Test
+  void theOutcomesAndCausesAreReadFromTheLogAndFromASnapshot() throws IOException {
+    ClusterState state = GoldenFilesTest.throughASnapshot(GOLDEN);
+    Operation savepoint = state.operations().all().get(state.operations().idOf("r2"));
+    assertEquals(Operation.Status.FAILED, savepoint.status());
+    assertEquals(JobCause.Code.STORE_OUTAGE, savepoint.cause().code());
+    JobState job = state.existing(TIMED);
+    assertTrue(job.existing(new CheckpointId(2)).cause().uploadRefused());
+    assertEquals(
+        JobCause.Code.TASK_FAILED, job.counters().history().groups().get(0).cause().code());
+    assertEquals("a1", job.counters().places().of(new Attempt(1)).agentOf(0));
+    assertTrue(state.members().lastLeader().lackedAgents());
   }
 }

@@ -255,8 +255,8 @@ class SchemaDecodingTest {
                                 "no",
                                 "",
                                 new Failure.Occurrence(1, job.attemptNumber(), "", "", 0, 0))
-                            .withStoreOutage(true)))),
-        new LeaderChange(2, 2, "c2", 7, "c1 died", 150),
+                            .withCause(new JobCause(JobCause.Code.STORE_OUTAGE, "a1", "out/0"))))),
+        new LeaderChange(2, 2, "c2", 7, "c1 died", 150, true),
         new ForgottenName(
             "ended",
             job.id(),
@@ -391,7 +391,8 @@ class SchemaDecodingTest {
         true,
         true,
         "trace",
-        true);
+        true,
+        false);
   }
 
   @Test

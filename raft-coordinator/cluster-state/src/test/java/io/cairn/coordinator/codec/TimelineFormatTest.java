@@ -45,7 +45,7 @@ class TimelineFormatTest {
             List.of(
                 new MemberEvent.Bootstrap("cluster-1"),
                 new MemberEvent.FormatRaised(RuleLevel.TIMELINE),
-                new MemberEvent.LeaderStarted(2, "c2", "c1 died", 150),
+                new MemberEvent.LeaderStarted(2, "c2", "c1 died", 150, false),
                 Samples.register("a1", "n1", 8),
                 new JobEvent.SubmitJob("job", Samples.pipeline("job", 2)),
                 new TimelineEvent.RequestedBy("ada"),

@@ -299,7 +299,8 @@ final class JobMoves {
         cause == 0,
         cause == 1 || cause == 2,
         cause == 3 ? "at Job.run" : "",
-        cause == 4);
+        cause == 4,
+        false);
   }
 
   /** Right in all but the attempt or the task. */

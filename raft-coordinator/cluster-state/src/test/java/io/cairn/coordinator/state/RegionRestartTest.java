@@ -93,6 +93,7 @@ class RegionRestartTest {
             true,
             false,
             "",
+            false,
             false);
     Scenario isNew =
         Scenario.bootstrapped()
@@ -126,7 +127,8 @@ class RegionRestartTest {
             false,
             false,
             "",
-            true);
+            true,
+            false);
     assertEquals(JobStatus.FAILED, running(13).then(fatal).job().status());
     assertEquals(JobStatus.RESTARTING, running(12).then(fatal).job().status());
   }

@@ -61,7 +61,8 @@ class RewordedWalkTest {
           e.incurable(),
           e.storeOutage(),
           text,
-          e.fatal());
+          e.fatal(),
+          false);
     }
     if (event instanceof CheckpointEvent.AbortCheckpoint e) {
       return new CheckpointEvent.AbortCheckpoint(

@@ -185,7 +185,7 @@ public final class SeveralJobs {
   @CanIgnoreReturnValue
   public SeveralJobs failByStore(String name) {
     return then(
-        ((JobEvent.TaskStatusUpdate) report(name, 0, TaskPhase.FAILED, 0)).withStoreOutage(true));
+        ((JobEvent.TaskStatusUpdate) report(name, 0, TaskPhase.FAILED, 0)).withCause(true, false));
   }
 
   /** Returns a report of a task of the job's newest attempt. */

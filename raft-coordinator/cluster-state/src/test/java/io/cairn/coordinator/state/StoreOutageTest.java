@@ -34,7 +34,7 @@ class StoreOutageTest {
 
   private static Event blamingStore(long attempt, TaskPhase phase, long checkpoint) {
     return ((JobEvent.TaskStatusUpdate) status(1, attempt, 1, phase, checkpoint))
-        .withStoreOutage(true);
+        .withCause(true, false);
   }
 
   private static Scenario restart(Scenario scenario, long attempt) {

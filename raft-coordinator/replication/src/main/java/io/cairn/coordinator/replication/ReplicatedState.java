@@ -70,7 +70,12 @@ public interface ReplicatedState extends AutoCloseable {
   /**
    * Gives the timeline the reason for the next transfer, as words that continue "c1 handed over".
    */
-  default void explainHandover(String reason) {}
+  default void explainHandover(String reason) {
+    explainHandover(reason, false);
+  }
+
+  /** Does the same, and says whether this leader reaches too few agents. */
+  default void explainHandover(String reason, boolean lacksAgents) {}
 
   /** Returns how much the messages of the other replicas are currently delayed. */
   default Lateness lateness() {

@@ -127,8 +127,8 @@ public final class SuspendableLeader implements ReplicatedState {
   }
 
   @Override
-  public void explainHandover(String reason) {
-    replica.explainHandover(reason);
+  public void explainHandover(String reason, boolean lacksAgents) {
+    replica.explainHandover(reason, lacksAgents);
   }
 
   @Override

@@ -32,7 +32,7 @@ final class RescaleAdvice {
       long wanted =
           graph.operators().stream()
               .filter(node -> together.contains(node.id()))
-              .map(node -> wanted(node, event))
+              .map(node -> event.parallelismOf(node, fixed))
               .distinct()
               .count();
       if (wanted > 1) {
@@ -40,11 +40,6 @@ final class RescaleAdvice {
       }
     }
     return Optional.empty();
-  }
-
-  private static int wanted(OperatorNode node, JobEvent.RescaleJob event) {
-    int others = event.parallelism() == 0 ? node.parallelism() : event.parallelism();
-    return event.operators().getOrDefault(node.id(), others);
   }
 
   /** Returns this operator and all operators that forward edges connect to it, in graph order. */

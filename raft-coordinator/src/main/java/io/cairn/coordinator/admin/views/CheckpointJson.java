@@ -19,11 +19,13 @@ import io.cairn.coordinator.state.model.CriticalPath;
 import io.cairn.coordinator.state.model.JobScale;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobVersions;
+import io.cairn.coordinator.state.model.PastPlaces;
 import io.cairn.coordinator.state.model.Placement;
 import io.cairn.coordinator.state.value.JobId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes checkpoints for the HTTP API. */
@@ -100,6 +102,7 @@ final class CheckpointJson {
    * @param now the job's current graph
    * @param placement the agent of each task in the attempt that took the checkpoint, or null if
    *     that is no longer known
+   * @param past the same for an attempt that has been replaced, or null
    * @param detailed whether the tasks are listed individually
    */
   record Inputs(
@@ -109,6 +112,7 @@ final class CheckpointJson {
       JobVersions versions,
       CheckpointState checkpoint,
       @Nullable List<Placement> placement,
+      PastPlaces.@Nullable OfAttempt past,
       Boolean detailed)
       implements JsonCache.Inputs {
     static Inputs of(JobState job, CheckpointState checkpoint, boolean detailed) {
@@ -121,6 +125,7 @@ final class CheckpointJson {
           job.versions(),
           checkpoint,
           same && attempt != null ? attempt.placement() : null,
+          job.counters().places().of(checkpoint.attempt()),
           detailed);
     }
 
@@ -129,7 +134,10 @@ final class CheckpointJson {
     }
 
     String agentOf(int task) {
-      return placement == null ? "" : placement.get(task).agent().value();
+      if (placement != null) {
+        return placement.get(task).agent().value();
+      }
+      return past == null ? "" : past.agentOf(task);
     }
   }
 
@@ -206,20 +214,18 @@ final class CheckpointJson {
       return List.of(); // The history has dropped the rows.
     }
     BarrierFlow flow = new BarrierFlow(graph, checkpoint);
-    return flow.slowestFirst().stream()
-        .map(task -> row(inputs, graph, task, checkpoint.tasks().get(task), live, flow))
+    List<Integer> slowest = flow.slowestFirst();
+    return IntStream.range(0, slowest.size())
+        .mapToObj(rank -> row(inputs, graph, slowest.get(rank), rank, live, flow))
+        .sorted(Comparator.comparingInt(CheckpointInfo.Task::task))
         .toList();
   }
 
   private static CheckpointInfo.Task row(
-      Inputs inputs,
-      JobGraph graph,
-      int task,
-      @Nullable TaskProgress progress,
-      LiveProgress live,
-      BarrierFlow flow) {
+      Inputs inputs, JobGraph graph, int task, int rank, LiveProgress live, BarrierFlow flow) {
     JobId job = inputs.job();
     CheckpointState checkpoint = inputs.checkpoint();
+    TaskProgress progress = checkpoint.tasks().get(task);
     boolean acked = progress != null && progress.isAcked();
     SnapshotStats stats = progress == null ? SnapshotStats.NONE : progress.stats();
     return new CheckpointInfo.Task(
@@ -228,6 +234,7 @@ final class CheckpointJson {
         graph.instanceOf(task),
         inputs.agentOf(task),
         progress == null ? "PENDING" : progress.phase().name(),
+        rank,
         since(checkpoint, progress),
         flow.delayMillis(task),
         stats.alignMillis(),

@@ -1,6 +1,8 @@
 package io.cairn.coordinator.leader.loop;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.coordinator.sickness.WordedCauses;
 import io.cairn.coordinator.state.member.LeaderChange;
 import java.util.HashSet;
 import java.util.Set;
@@ -62,7 +64,7 @@ public final class LeadershipTransfers {
    *     the coordinators that have just handed over for the same reason
    */
   boolean handOver(boolean hasReachedAgents) {
-    replicated.explainHandover(REASON);
+    replicated.explainHandover(REASON, true);
     long failedSince = left != null && hasComeBack() ? left.number() : Long.MAX_VALUE;
     retries = hasComeBack() ? retries + 1 : 0;
     left = replicated.state().members().lastLeader();
@@ -71,13 +73,18 @@ public final class LeadershipTransfers {
     Set<String> failed = new HashSet<>();
     for (LeaderChange change : replicated.state().members().leaders().descendingValues()) {
       failed.add(change.leader());
-      if (change.number() <= failedSince
-          && (hasReachedAgents || !change.cause().contains(REASON))) {
+      if (change.number() <= failedSince && (hasReachedAgents || !followsLack(change))) {
         break;
       }
     }
     return failed.size() < 2
         ? replicated.transferLeadership()
         : replicated.transferLeadershipExcept(failed);
+  }
+
+  private boolean followsLack(LeaderChange change) {
+    return replicated.state().hasLevel(SinceLevel.OUTCOMES)
+        ? change.lackedAgents()
+        : WordedCauses.isLackOfAgents(change.cause());
   }
 }

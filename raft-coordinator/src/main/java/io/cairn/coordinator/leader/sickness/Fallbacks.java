@@ -6,7 +6,9 @@ import io.cairn.coordinator.protocol.AbortReason;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.sickness.Finding;
+import io.cairn.coordinator.sickness.WordedCauses;
 import io.cairn.coordinator.state.failure.Failure;
+import io.cairn.coordinator.state.failure.JobCause;
 import io.cairn.coordinator.state.member.Symptom;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.AttemptState;
@@ -147,14 +149,16 @@ final class Fallbacks {
     return failures;
   }
 
-  /** Returns how the reason for an eviction from a sick agent begins. */
-  static String evictionFrom(AgentId agent) {
-    return "agent " + agent + " is sick: ";
+  private static boolean isEviction(Failure group, AgentId from) {
+    JobCause cause = group.cause();
+    return cause == null
+        ? WordedCauses.isEviction(group.reason(), from)
+        : cause.code() == JobCause.Code.EVICTED && cause.agent().equals(from.value());
   }
 
   private static @Nullable Attempt lastEvicted(JobState job, AgentId agent) {
     return job.counters().history().groups().stream()
-        .filter(group -> group.reason().startsWith(evictionFrom(agent)))
+        .filter(group -> isEviction(group, agent))
         .map(group -> group.last().attempt())
         .findFirst()
         .orElse(null);

@@ -193,7 +193,7 @@ public final class HealthDuties {
           && isUnwanted(view, job, agent, finding)
           && harms(view, finding, job, used)) {
         return new Departure(
-            Fallbacks.evictionFrom(agent.id()) + finding.evidence(),
+            "agent " + agent.id() + " is sick: " + finding.evidence(),
             other -> finding.better().contains(other.id().value()));
       }
     }

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.leader.sickness;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.leader.agents.AgentSigns;
 import io.cairn.coordinator.leader.plan.LeaderView;
 import io.cairn.coordinator.protocol.AbortCause;
@@ -9,7 +10,9 @@ import io.cairn.coordinator.protocol.snapshot.SnapshotPhase;
 import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.sickness.Evidence;
+import io.cairn.coordinator.sickness.WordedCauses;
 import io.cairn.coordinator.state.model.AgentState;
+import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Placement;
 import io.cairn.coordinator.state.rules.slots.Slots;
@@ -18,7 +21,6 @@ import io.cairn.coordinator.state.value.JobId;
 import io.cairn.process.PrivateText;
 import io.cairn.process.health.ProbeHistory;
 import io.cairn.process.health.Reading;
-import io.cairn.storage.blob.StoreTrouble;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,9 +50,6 @@ final class UploadStalls {
   private static final long BYTES_PER_MILLI = 1_000;
 
   private static final long LONGEST_BUFFERING_MILLIS = 130_000;
-
-  /** The agents of all releases decline a checkpoint with these words if the store refuses them. */
-  private static final String REFUSED = "its snapshot cannot be uploaded";
 
   /** So many checkpoints of each job are searched for the peers' uploads. */
   private static final int RECENT_CHECKPOINTS = 3;
@@ -177,7 +176,7 @@ final class UploadStalls {
       if (checkpoint.status().isUnfinished()) {
         continue;
       }
-      AgentId refused = refusedAgent(job, checkpoint);
+      AgentId refused = refusedAgent(view.state(), job, checkpoint);
       if (refused == null || (agent != null && !agent.equals(refused))) {
         break;
       }
@@ -197,13 +196,15 @@ final class UploadStalls {
     return true;
   }
 
-  private static @Nullable AgentId refusedAgent(JobState job, CheckpointState checkpoint) {
+  private static @Nullable AgentId refusedAgent(
+      ClusterState state, JobState job, CheckpointState checkpoint) {
     AbortCause cause = checkpoint.cause();
     return cause != null
             && cause.hasTask()
             && job.isLiveAttempt(checkpoint.attempt())
-            && PrivateText.plain(cause.detail()).contains(REFUSED)
-            && !StoreTrouble.isLimit(PrivateText.plain(cause.detail()))
+            && (state.hasLevel(SinceLevel.OUTCOMES)
+                ? cause.uploadRefused()
+                : WordedCauses.isRefusedUpload(PrivateText.plain(cause.detail())))
         ? Slots.of(job).get(cause.task()).agent()
         : null;
   }

@@ -82,7 +82,7 @@ final class FileReads {
   /** Returns the message of a {@linkplain StoreTrouble#isDenial denial}, which names its cause. */
   static String denied(IOException denial) {
     String error = String.valueOf(denial.getMessage());
-    return StoreTrouble.namedIn(error).isPresent()
+    return StoreTrouble.behind(denial).isPresent()
         ? error
         : StoreTrouble.ACCESS_DENIED.cause() + ": " + error;
   }
@@ -185,7 +185,7 @@ final class FileReads {
       failed.add(path);
       String error = String.valueOf(failure.getMessage());
       Optional<StoreTrouble> ofWholeStore =
-          StoreTrouble.namedIn(error)
+          StoreTrouble.behind(failure)
               .filter(
                   trouble ->
                       trouble != StoreTrouble.UNAVAILABLE && trouble != StoreTrouble.UNKNOWN_HOST);

@@ -47,7 +47,7 @@ public final class RefusedDeletions {
     } else if (StoreTrouble.isDenial(failure)) {
       String message = String.valueOf(failure.getMessage());
       String why =
-          StoreTrouble.namedIn(message).isPresent()
+          StoreTrouble.behind(failure).isPresent()
               ? message
               : StoreTrouble.DELETION_DENIED.cause() + ": " + message;
       Row before = rows.get(job);

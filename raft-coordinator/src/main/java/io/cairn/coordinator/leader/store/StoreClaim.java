@@ -197,7 +197,7 @@ public final class StoreClaim {
     try {
       return StoreOwner.read(store);
     } catch (IOException e) {
-      if (StoreTrouble.namedIn(e.toString()).orElse(null) != StoreTrouble.ARCHIVED
+      if (StoreTrouble.behind(e).orElse(null) != StoreTrouble.ARCHIVED
           || fit.kind() != Kind.RIGHT
           || !replica.leadership().isReady()) {
         throw e;

@@ -58,7 +58,7 @@ class TimelineRouteTest {
   void anOutageIsNoPartOfTheFormerTerm() throws Exception {
     admin.replica.advance(Duration.ofMinutes(41));
     admin.replica.applyAsOther(
-        List.of(new MemberEvent.LeaderStarted(2, "c2", "c1 died", 2_400_000)));
+        List.of(new MemberEvent.LeaderStarted(2, "c2", "c1 died", 2_400_000, false)));
     JsonNode terms = admin.get("leaders").json().path("leaders");
     long begun = terms.at("/0/startedAt").asLong();
     assertEquals(begun - 2_400_000, terms.at("/1/endedAt").asLong());

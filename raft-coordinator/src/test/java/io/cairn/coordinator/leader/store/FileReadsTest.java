@@ -78,7 +78,7 @@ class FileReadsTest {
     add("s", 4);
     watched.failures.put("s-0", new AccessDeniedException("s-0"));
     watched.failures.put("s-1", new IOException("a block is lost"));
-    watched.failures.put("s-2", new IOException(StoreTrouble.THROTTLED.cause()));
+    watched.failures.put("s-2", StoreTrouble.THROTTLED.marking(new IOException("slow down")));
     store.delete("s-3");
     assertEquals(Map.of("s-0", "the store denies access: s-0"), round());
     Map<String, String> second = round();

@@ -102,7 +102,8 @@ class MissingFilesTest {
   void aFileThatIsListedButUnreadableIsMissingWithItsCause() throws IOException {
     String archived = StoreTrouble.ARCHIVED.cause() + ": no";
     WatchedReads reads = new WatchedReads(store);
-    reads.failures.put(path(segments.get(2)), new IOException(archived));
+    reads.failures.put(
+        path(segments.get(2)), StoreTrouble.ARCHIVED.marking(new IOException(archived)));
     MissingFiles files = new MissingFiles(reads.store(), new Random(1));
     FileLosses losses = new FileLosses();
     search(files, losses);

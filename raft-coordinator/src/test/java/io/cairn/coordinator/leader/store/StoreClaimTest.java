@@ -139,7 +139,7 @@ class StoreClaimTest {
 
   @Test
   void anArchivedOwnerFileIsWrittenAgainOnlyByALeaderThatHasReadIt() throws IOException {
-    IOException archived = new IOException(StoreTrouble.ARCHIVED.cause());
+    IOException archived = StoreTrouble.ARCHIVED.marking(new IOException("archived"));
     BlobStore theirs = store("theirs");
     WatchedReads unread = new WatchedReads(theirs);
     unread.failures.put(StoreOwner.PATH, archived);

@@ -3,6 +3,7 @@ package io.cairn.coordinator.state.event;
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.coordinator.state.graph.OperatorNode;
 import io.cairn.coordinator.state.model.BadRecordOverride;
 import io.cairn.coordinator.state.model.ForeignCheckpoint;
 import io.cairn.coordinator.state.model.JobScale;
@@ -23,6 +24,7 @@ import io.cairn.coordinator.state.value.TaskPhase;
 import io.cairn.coordinator.state.value.Text;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +89,7 @@ public sealed interface JobEvent extends Event {
    * A task reports a phase of its attempt or of a checkpoint. If the phase is FAILED, the leader
    * sets {@code salvage}, and {@code storeOutage} if it blames a store, also for a decline. The
    * task sets {@code incurable} if every retry would fail too, and {@code fatal} to forbid a
-   * restart.
+   * restart. A decline has {@code uploadRefused} if its upload has failed.
    */
   @Field(6)
   @Reserved("12, 13, 15")
@@ -102,7 +104,8 @@ public sealed interface JobEvent extends Event {
       @Field(value = 9, level = 5, ignorable = true) boolean incurable,
       @Field(value = 10, level = RuleLevel.STORE_OUTAGES, ignorable = true) boolean storeOutage,
       @Field(value = 11, level = SinceLevel.FAILURE_HISTORY) String trace,
-      @Field(value = 14, level = RuleLevel.FATAL_FAILURES, ignorable = true) boolean fatal)
+      @Field(value = 14, level = RuleLevel.FATAL_FAILURES, ignorable = true) boolean fatal,
+      @Field(value = 16, level = SinceLevel.OUTCOMES) boolean uploadRefused)
       implements JobEvent, OfJob {
     public TaskStatusUpdate {
       reason = Text.reason(reason);
@@ -112,27 +115,72 @@ public sealed interface JobEvent extends Event {
     /** Creates the event as a task reports it, without a salvage wait. */
     public TaskStatusUpdate(
         JobId job, Attempt attempt, int task, TaskPhase phase, CheckpointId cut, String reason) {
-      this(job, attempt, task, phase, cut, reason, SalvageWait.NONE, false, false, "", false);
+      this(
+          job, attempt, task, phase, cut, reason, SalvageWait.NONE, false, false, "", false, false);
     }
 
     public TaskStatusUpdate with(SalvageWait due) {
       return new TaskStatusUpdate(
-          job, attempt, task, phase, checkpoint, reason, due, incurable, storeOutage, trace, fatal);
+          job,
+          attempt,
+          task,
+          phase,
+          checkpoint,
+          reason,
+          due,
+          incurable,
+          storeOutage,
+          trace,
+          fatal,
+          uploadRefused);
     }
 
-    public TaskStatusUpdate withStoreOutage(boolean outage) {
+    public TaskStatusUpdate withCause(boolean outage, boolean refused) {
       return new TaskStatusUpdate(
-          job, attempt, task, phase, checkpoint, reason, salvage, incurable, outage, trace, fatal);
+          job,
+          attempt,
+          task,
+          phase,
+          checkpoint,
+          reason,
+          salvage,
+          incurable,
+          outage,
+          trace,
+          fatal,
+          refused);
     }
 
     public TaskStatusUpdate withCheckpoint(CheckpointId id) {
       return new TaskStatusUpdate(
-          job, attempt, task, phase, id, reason, salvage, incurable, storeOutage, trace, fatal);
+          job,
+          attempt,
+          task,
+          phase,
+          id,
+          reason,
+          salvage,
+          incurable,
+          storeOutage,
+          trace,
+          fatal,
+          uploadRefused);
     }
 
     public TaskStatusUpdate withTexts(String why, String text) {
       return new TaskStatusUpdate(
-          job, attempt, task, phase, checkpoint, why, salvage, incurable, storeOutage, text, fatal);
+          job,
+          attempt,
+          task,
+          phase,
+          checkpoint,
+          why,
+          salvage,
+          incurable,
+          storeOutage,
+          text,
+          fatal,
+          uploadRefused);
     }
   }
 
@@ -203,6 +251,12 @@ public sealed interface JobEvent extends Event {
       Text.asked(requestId, who);
       operators = Collections.unmodifiableSortedMap(new TreeMap<>(operators));
       JobScale.checkRequest(parallelism, operators);
+    }
+
+    /** Returns the parallelism that this asks for. A fixed operator has to be named. */
+    public int parallelismOf(OperatorNode node, Set<String> fixed) {
+      boolean stays = parallelism == 0 || fixed.contains(node.id());
+      return operators.getOrDefault(node.id(), stays ? node.parallelism() : parallelism);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.state.event;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.state.member.MemberState;
 import io.cairn.coordinator.state.model.ClusterLimits;
 import io.cairn.coordinator.state.value.Field;
@@ -57,7 +58,8 @@ public sealed interface MemberEvent extends Event {
       @Field(1) long term,
       @Field(2) String leader,
       @Field(value = 3, level = RuleLevel.TIMELINE) String cause,
-      @Field(value = 4, level = RuleLevel.TIMELINE) long gapMillis)
+      @Field(value = 4, level = RuleLevel.TIMELINE) long gapMillis,
+      @Field(value = 5, level = SinceLevel.OUTCOMES) boolean lackedAgents)
       implements MemberEvent {
     public LeaderStarted {
       Text.name("member id", leader);
@@ -66,7 +68,7 @@ public sealed interface MemberEvent extends Event {
 
     /** Creates the event without what ended the former term, and without the time since then. */
     public LeaderStarted(long term, String leader) {
-      this(term, leader, "", 0);
+      this(term, leader, "", 0, false);
     }
   }
 

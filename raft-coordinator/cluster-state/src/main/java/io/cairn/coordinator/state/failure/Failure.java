@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A group of equal failures of one job. Two failures are equal if the same operator has thrown the
@@ -21,7 +22,7 @@ import java.util.regex.Pattern;
  * @param count how often the failure has happened
  * @param firstWallMillis when it first happened
  * @param recent the last few times, newest first
- * @param storeOutage whether a store was to blame for the newest failure
+ * @param cause the cause of the newest failure, or null if it was not recorded
  */
 public record Failure(
     @Field(1) String operator,
@@ -30,7 +31,7 @@ public record Failure(
     @Field(4) long count,
     @Field(5) long firstWallMillis,
     @Field(6) List<Occurrence> recent,
-    @Field(value = 7, level = SinceLevel.OUTCOMES) boolean storeOutage) {
+    @Field(value = 7, level = SinceLevel.OUTCOMES) @Nullable JobCause cause) {
   /** Enough to show whether a failure keeps to one task or to one agent. */
   public static final int MAX_OCCURRENCES = 5;
 
@@ -69,12 +70,12 @@ public record Failure(
 
   /** Returns a failure that has happened once. */
   public static Failure once(String operator, String reason, String trace, Occurrence when) {
-    return new Failure(operator, reason, trace, 1, when.wallMillis(), List.of(when), false);
+    return new Failure(operator, reason, trace, 1, when.wallMillis(), List.of(when), null);
   }
 
-  /** Returns a copy that says whether a store is to blame. */
-  public Failure withStoreOutage(boolean outage) {
-    return new Failure(operator, reason, trace, count, firstWallMillis, recent, outage);
+  /** Returns a copy with a cause. */
+  public Failure withCause(JobCause why) {
+    return new Failure(operator, reason, trace, count, firstWallMillis, recent, why);
   }
 
   /** Returns the last time at which the failure happened. */
@@ -87,7 +88,7 @@ public record Failure(
     List<Occurrence> all =
         recent.stream().map(one -> one.at(date.applyAsLong(one.wallMillis()))).toList();
     return new Failure(
-        operator, reason, trace, count, date.applyAsLong(firstWallMillis), all, storeOutage);
+        operator, reason, trace, count, date.applyAsLong(firstWallMillis), all, cause);
   }
 
   boolean isLike(Failure other) {
@@ -103,6 +104,6 @@ public record Failure(
     List<Occurrence> all = new ArrayList<>(recent);
     all.addAll(earlier.recent);
     return new Failure(
-        operator, reason, trace, count + earlier.count, earlier.firstWallMillis, all, storeOutage);
+        operator, reason, trace, count + earlier.count, earlier.firstWallMillis, all, cause);
   }
 }

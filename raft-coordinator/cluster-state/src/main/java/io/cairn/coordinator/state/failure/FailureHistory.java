@@ -37,4 +37,16 @@ public record FailureHistory(@Field(1) List<Failure> groups) {
     }
     return new FailureHistory(next);
   }
+
+  /** Returns a copy in which a failure that has just happened has this cause. */
+  public FailureHistory explained(long wallMillis, JobCause cause) {
+    if (groups.isEmpty()
+        || groups.get(0).cause() != null
+        || groups.get(0).last().wallMillis() != wallMillis) {
+      return this;
+    }
+    List<Failure> next = new ArrayList<>(groups);
+    next.set(0, groups.get(0).withCause(cause));
+    return new FailureHistory(next);
+  }
 }

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.state.member;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.protocol.value.Hash64;
 import io.cairn.coordinator.protocol.value.Hashed;
 import io.cairn.coordinator.state.value.Field;
@@ -15,6 +16,7 @@ import io.cairn.coordinator.state.value.Text;
  * @param startedWallMillis the wall-clock time of the start, for display
  * @param cause what ended the former term, or an empty string if that is unknown
  * @param gapMillis how long there was no leader before this one
+ * @param lackedAgents whether the former leader handed over because it reached too few agents
  */
 @Field(30)
 public record LeaderChange(
@@ -23,7 +25,8 @@ public record LeaderChange(
     @Field(3) String leader,
     @Field(4) long startedWallMillis,
     @Field(value = 5, level = RuleLevel.TIMELINE) String cause,
-    @Field(value = 6, level = RuleLevel.TIMELINE) long gapMillis)
+    @Field(value = 6, level = RuleLevel.TIMELINE) long gapMillis,
+    @Field(value = 7, level = SinceLevel.OUTCOMES) boolean lackedAgents)
     implements Hashed {
   /** Checks the bounds. */
   public LeaderChange {

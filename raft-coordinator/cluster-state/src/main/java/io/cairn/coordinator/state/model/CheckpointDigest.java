@@ -40,7 +40,7 @@ public record CheckpointDigest(
     @Field(9) int local,
     @Field(10) long stateBytes,
     @Field(11) SnapshotStats stats,
-    @Field({12, 13, 14, 15}) @Nullable AbortCause cause,
+    @Field({12, 13, 14, 15, 18}) @Nullable AbortCause cause,
     @Field(16) List<NotableTask> tasks,
     @Field(value = 17, level = SinceLevel.CRITICAL_PATHS) List<PathStep> path) {
 

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param backups the times of the newest backups; not hashed
  * @param history the recent failures; not hashed
  * @param cause the code of {@link JobState#reason}, or null if it is unknown; not hashed
+ * @param places where earlier attempts ran; not hashed
  * @param statusSinceElapsedMillis the elapsed time at the last change of the status, or 0; not
  *     hashed
  */
@@ -54,7 +55,8 @@ public record JobCounters(
         Backups backups,
     @Field(value = 59, level = SinceLevel.FAILURE_HISTORY, sparse = true) FailureHistory history,
     @Field(value = 63, level = RuleLevel.CORRECTED_CLOCKS) long statusSinceElapsedMillis,
-    @Field(value = 66, level = SinceLevel.OUTCOMES) @Nullable JobCause cause)
+    @Field(value = 66, level = SinceLevel.OUTCOMES) @Nullable JobCause cause,
+    @Field(value = 67, level = SinceLevel.OUTCOMES, sparse = true) PastPlaces places)
     implements JobCountersEdit.With {
   /** The counters of a new job. */
   public static final JobCounters ZERO =
@@ -70,7 +72,8 @@ public record JobCounters(
           Backups.NONE,
           FailureHistory.NONE,
           0,
-          null);
+          null,
+          PastPlaces.NONE);
 
   public JobCounters plusCompleted() {
     return with().completed(completed + 1).done();

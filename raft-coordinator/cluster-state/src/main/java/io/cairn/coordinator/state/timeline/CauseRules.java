@@ -1,6 +1,7 @@
 package io.cairn.coordinator.state.timeline;
 
 import io.cairn.api.SinceLevel;
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.state.event.AgentEvent;
 import io.cairn.coordinator.state.event.Asked;
 import io.cairn.coordinator.state.event.CheckpointEvent;
@@ -14,6 +15,7 @@ import io.cairn.coordinator.state.failure.JobCause.Code;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.model.AttemptState;
 import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobCounters;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.rules.Change;
@@ -21,8 +23,9 @@ import io.cairn.coordinator.state.value.TaskPhase;
 import java.util.List;
 
 /**
- * Gives each new reason of a job its {@link JobCause}. The cause follows from the event that has
- * set the reason, so no rule has to name it, and none can name a wrong one.
+ * Gives each new reason and each failure of a job its {@link JobCause}, and notes where an attempt
+ * that has ended ran. The cause follows from the event that has set the reason, so no rule has to
+ * name it, and none can name a wrong one.
  */
 public final class CauseRules {
   private CauseRules() {}
@@ -40,11 +43,36 @@ public final class CauseRules {
     JobState own = change.event() instanceof OfJob event ? next.job(event.job()) : null;
     for (JobState now : own == null ? next.jobs().values() : List.of(own)) {
       JobState old = change.before().job(now.id());
-      if (old != null && hasNewReason(old, now)) {
-        next = next.with(now.withCounters(now.counters().withCause(of(change.event(), old, now))));
+      if (old != null && old != now) {
+        JobCounters noted = noted(change, old, now);
+        next = noted == now.counters() ? next : next.with(now.withCounters(noted));
       }
     }
     return next == change.after() ? change : change.leadingTo(next);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // See above.
+  private static JobCounters noted(Change change, JobState old, JobState now) {
+    JobCounters counters = now.counters();
+    if (hasNewReason(old, now)) {
+      counters = counters.withCause(of(change.event(), old, now));
+    }
+    if (counters.history() != old.counters().history()) {
+      counters =
+          counters.withHistory(
+              counters
+                  .history()
+                  .explained(change.after().wallMillis(), of(change.event(), old, now)));
+    }
+    AttemptState ended = old.attempt();
+    AttemptState present = now.attempt();
+    if (ended != null && (present == null || !present.number().equals(ended.number()))) {
+      CheckpointState last = old.checkpoint(old.lastCheckpoint());
+      if (last != null && last.attempt().equals(ended.number())) {
+        counters = counters.withPlaces(counters.places().plus(ended));
+      }
+    }
+    return counters;
   }
 
   /** A job that has used up its restarts ends with the reason of its last failure. */

@@ -377,8 +377,8 @@ public final class JraftReplicatedState implements ReplicatedState {
   }
 
   @Override
-  public void explainHandover(String reason) {
-    lookout.succession().announce(reason, System.nanoTime());
+  public void explainHandover(String reason, boolean lacksAgents) {
+    lookout.succession().announce(reason, lacksAgents, System.nanoTime());
   }
 
   @Override

@@ -17,9 +17,7 @@ import io.cairn.coordinator.replication.election.VoteRequests;
 import io.cairn.coordinator.replication.rpc.JraftAddresses;
 import io.cairn.coordinator.replication.rpc.ReplicaOptions;
 import io.cairn.coordinator.state.event.MemberEvent.LeaderStarted;
-import io.cairn.coordinator.state.member.LeaderChange;
 import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.process.HostPort;
 import io.cairn.process.Patience;
 import io.cairn.process.StartPace;
@@ -27,7 +25,6 @@ import io.cairn.protocol.channel.TlsEngines;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -177,28 +174,8 @@ final class LeaderLookout implements LeadershipListener, AutoCloseable {
 
   /** Adds to the first event of this replica's term how the former term ended. */
   LeaderStarted explained(LeaderStarted started, ClusterState state) {
-    LeaderChange last = state.members().lastLeader();
-    if (last == null || !state.hasLevel(RuleLevel.TIMELINE)) {
-      return started;
-    }
-    Succession.End end = succession().end(last.term(), watch, System.nanoTime());
-    String former = last.leader();
-    if (end != null) {
-      return new LeaderStarted(
-          started.term(),
-          started.leader(),
-          String.join(" ", former, end.how()),
-          TimeUnit.NANOSECONDS.toMillis(end.agoNanos()));
-    }
-    String how =
-        former.equals(started.leader())
-            ? " was started again"
-            : " no longer led when " + started.leader() + " started";
-    return new LeaderStarted(
-        started.term(),
-        started.leader(),
-        former + how + "; the gap counts from the last entry of the log",
-        Math.max(0, System.currentTimeMillis() - state.wallMillis()));
+    return succession()
+        .explained(started, state, watch, System.nanoTime(), System.currentTimeMillis());
   }
 
   private static ProbeResult probe(HostPort address) {

@@ -3,9 +3,12 @@ package io.cairn.coordinator.replication.election;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import io.cairn.process.Patience;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SuccessionTest {
   private final LeaderWatch watch =
@@ -30,5 +33,23 @@ class SuccessionTest {
   void aReplicaThatHasSeenOnlyAnUnrecordedLeaderLeavesTheGapToTheLog() {
     hear(4, 94);
     assertNull(succession.end(3, watch, 100));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aHandoverSaysWhetherTheLeaderLackedAgentsWhateverItsWords(boolean lacks) {
+    Succession former = new Succession();
+    former.announce("for a reason", lacks, 5);
+    hear(3, 10);
+    TimeoutNowRequest request =
+        TimeoutNowRequest.newBuilder()
+            .setGroupId("g")
+            .setServerId("s")
+            .setPeerId("p")
+            .setTerm(3)
+            .build();
+    succession.asked(former.explained(request, 20), 20);
+    assertEquals(
+        new Succession.End("handed over for a reason", 80, lacks), succession.end(3, watch, 100));
   }
 }

@@ -167,9 +167,7 @@ public final class RescaleRules {
     Set<String> fixed = now.fixedOperators();
     List<Integer> parallelism = new ArrayList<>();
     for (OperatorNode node : now.operators()) {
-      boolean stays = event.parallelism() == 0 || fixed.contains(node.id());
-      int others = stays ? node.parallelism() : event.parallelism();
-      int wanted = event.operators().getOrDefault(node.id(), others);
+      int wanted = event.parallelismOf(node, fixed);
       if (fixed.contains(node.id()) && wanted != node.parallelism()) {
         throw new IllegalArgumentException(
             "the job keeps "

@@ -49,7 +49,8 @@ public final class ReportRules {
     JobGraph graph = job.spec().graph();
     int task = event.task();
     String detail = (graph.hasTask(task) ? graph.taskName(task) : "") + ": " + event.reason();
-    AbortCause cause = AbortCause.of(AbortReason.DECLINED, detail, task);
+    AbortCause cause =
+        new AbortCause(AbortReason.DECLINED, detail, task, "", event.uploadRefused());
     Command decline =
         new Taking.Decline(event.checkpoint(), event.attempt(), task, cause, runs(job));
     Verdict verdict = verdict(state, job, decline, "reported already");

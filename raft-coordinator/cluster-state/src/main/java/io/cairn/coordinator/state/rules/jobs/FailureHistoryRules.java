@@ -34,8 +34,8 @@ public final class FailureHistoryRules {
     Failure.Occurrence when = now(state, job, graph.taskName(task), agent);
     Failure failure =
         Failure.once(graph.operatorOf(task).id(), event.reason(), event.trace(), when);
-    boolean outage = event.storeOutage() && state.hasLevel(SinceLevel.OUTCOMES);
-    return state.with(with(state, job, failure.withStoreOutage(outage)));
+
+    return state.with(with(state, job, failure));
   }
 
   /** Records the cause of a failed attempt, unless a task has reported it. */

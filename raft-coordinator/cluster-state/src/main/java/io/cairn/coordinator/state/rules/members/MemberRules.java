@@ -71,7 +71,8 @@ public final class MemberRules {
             event.leader(),
             state.wallMillis(),
             event.cause(),
-            event.gapMillis());
+            event.gapMillis(),
+            event.lackedAgents());
     return Verdict.accepted(state.withMembers(state.members().plus(now)));
   }
 
