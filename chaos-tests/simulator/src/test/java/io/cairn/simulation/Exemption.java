@@ -30,6 +30,9 @@ enum Exemption {
   EVENT_OF_OLD_LOG(
       "An event is applied between a restore and 'cluster continue'. Only its effects on the store"
           + " and the sinks are checked, and the state with which the jobs continue."),
+  GAP_BY_WALL_CLOCKS(
+      "A new leader has not seen the last term, and compares two wall clocks. Here they are wrong"
+          + " on purpose."),
   ACK_OF_OLD_LOG("A restored log confirms an ack that the lost log did not have."),
   INFORMED_OPERATOR(
       "After a restore, the operator knows from the lost log which job to cancel. The runbook"

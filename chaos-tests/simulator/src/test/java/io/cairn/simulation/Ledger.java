@@ -37,6 +37,7 @@ final class Ledger {
   private final Transitions transitions;
   private final List<ClusterState> states = new ArrayList<>();
   private final NameCheck names;
+  final RestartCauses causes;
   private final List<KeptSlotsCheck> slots;
   private final Outputs outputs;
   private final UpgradeCheck upgrades;
@@ -56,6 +57,7 @@ final class Ledger {
     this.stored = new StoredFiles(world, files);
     this.transitions = new Transitions(world, faults, stored);
     this.names = new NameCheck(world);
+    this.causes = new RestartCauses(world);
     this.slots =
         List.of(
             new KeptSlotsCheck(world, Pools.DEFAULT), new KeptSlotsCheck(world, PoolMoves.SECOND));
@@ -152,6 +154,7 @@ final class Ledger {
         pool.observe(event, step.outcomes().get(0), current, next);
       }
       transitions.observe(event, current, next);
+      causes.observe(event, current, next);
       upgraded(event, current, next);
       finished(current, next);
       current = next;

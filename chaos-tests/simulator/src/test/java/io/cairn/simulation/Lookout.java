@@ -1,6 +1,8 @@
 package io.cairn.simulation;
 
 import io.cairn.coordinator.replication.election.LeaderWatch;
+import io.cairn.coordinator.state.event.MemberEvent.LeaderStarted;
+import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.process.Patience;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +19,11 @@ final class Lookout {
   private final Network network;
   private final BooleanSupplier follows;
   private final LeaderWatch watch;
+
+  /** This watch learns of an own term only once that has been explained, as in the product. */
+  private final LeaderWatch past =
+      new LeaderWatch(new Patience(Duration.ofMillis(300), Patience.LONGEST), 0, 0);
+
   private String lastLeader = "";
   private long due;
 
@@ -68,6 +75,22 @@ final class Lookout {
     }
     lastLeader = leader;
     restart();
+    var unused = past.heard(term, nanos());
+    past.succession().led(term, nanos());
+  }
+
+  void steppedDown(long term) {
+    past.succession().steppedDown(term, nanos());
+  }
+
+  /** Lets the shipped class say how the last term ended, and checks that. */
+  LeaderStarted explained(LeaderStarted started, ClusterState state, long wallMillis) {
+    LeaderStarted told = past.succession().explained(started, state, past, nanos(), wallMillis);
+    var unused = past.leads(started.term(), nanos());
+    if (!told.cause().isEmpty()) {
+      network.reigns.check(state.members().lastLeader(), told, life.pausedUntil());
+    }
+    return told;
   }
 
   void connectionLost() {

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 /** What lies between processes: delays, re-ordering between messages, loss and partitions. */
 final class Network {
   private final World world;
+  final Reigns reigns;
   private final Map<String, RaftNode> nodes = new TreeMap<>();
   private final Map<String, World.Life> lives = new TreeMap<>();
   private final Set<String> cut = new HashSet<>();
@@ -19,6 +20,7 @@ final class Network {
 
   Network(World world) {
     this.world = world;
+    this.reigns = new Reigns(world);
     this.distance = world.chance(0.25) ? world.delay(5 * World.MILLI, 40 * World.MILLI) : 0;
   }
 

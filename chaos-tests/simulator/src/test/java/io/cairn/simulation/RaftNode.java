@@ -41,7 +41,7 @@ final class RaftNode {
   private long commit;
   private long lastBeat;
   private long lastTick;
-  private final Lookout lookout;
+  final Lookout lookout;
 
   RaftNode(String id, RaftDisk disk, World world, World.Life life, Network network, Up up) {
     this.id = id;
@@ -192,6 +192,10 @@ final class RaftNode {
 
   private void stepDown(long term) {
     boolean led = role == Role.LEADER;
+    if (led) {
+      network.reigns.leads(disk.term);
+      lookout.steppedDown(disk.term);
+    }
     if (term > disk.term) {
       disk.term = term;
       disk.voted = "";
@@ -273,6 +277,7 @@ final class RaftNode {
       return;
     }
     lastBeat = world.micros();
+    network.reigns.leads(disk.term);
     peers().forEach(this::send);
     advance();
   }

@@ -291,6 +291,9 @@ final class SimAttempt implements HostedJobs.Host {
   }
 
   void report(int task, TaskPhase phase, long checkpoint) {
+    if (phase == TaskPhase.TASK_PHASE_FAILED) {
+      cluster.ledger().causes.fails(jobId(), task, agent.id);
+    }
     agent.report(
         new Report.Status(
             TaskStatusUpdate.newBuilder()

@@ -149,6 +149,8 @@ final class SimCoordinator {
         world.count("raft: restart from a snapshot");
       }
       replica.subscribe(cluster.ledger().of(id));
+      replica.explainTermsBy(
+          started -> raft.lookout.explained(started, replica.state(), wallMillis()));
       leader.listenToState();
       leader.listenToLeadership();
       sessions.listen();

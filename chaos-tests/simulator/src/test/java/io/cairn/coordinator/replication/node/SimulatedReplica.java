@@ -18,6 +18,7 @@ import io.cairn.coordinator.replication.ReplicationSettings;
 import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.replication.rpc.JraftAddresses;
 import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.process.FaultHandler;
@@ -38,6 +39,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The shipped proposer, state machine adapter, leadership tracker and applied state, over a log
@@ -158,6 +160,11 @@ public final class SimulatedReplica implements ReplicatedState {
   /** Applies a committed entry; {@code closure} is that of {@link Appended}, or null. */
   public void apply(long index, long term, byte[] data, Object closure) {
     machine.onApply(new One(index, term, data, (Closure) closure));
+  }
+
+  /** Sets what adds its cause to the first event of a term. */
+  public void explainTermsBy(UnaryOperator<MemberEvent.LeaderStarted> by) {
+    machine.explainTermsBy(by);
   }
 
   /** This replica was elected. */
