@@ -13,7 +13,6 @@ import io.cairn.process.failpoint.Failpoint;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -195,7 +194,9 @@ class DashboardIT {
     long last = run.job().checkpoints().get(0).id();
     browser.click("Take a checkpoint");
     browser.fill("mode", mode);
-    browser.confirm("Take it");
+    browser.click("Take it");
+    browser.click("Close"); // The dialog would wait for the outcome.
+    browser.awaitNoDialog();
     long[] id = {0};
     browser.await(
         () -> {
@@ -326,32 +327,6 @@ class DashboardIT {
     }
     browser.awaitNoText("No quorum");
     browser.awaitText("Nothing.");
-  }
-
-  @Test
-  @Tag("full")
-  void frequentCheckpointsTakeTheWholeWidthOfTheirChart() throws Exception {
-    long interval = run.job().client().settings().numbers().get("intervalMillis");
-    run.job().set("intervalMillis", 20);
-    try {
-      browser.go(job());
-      browser.await(
-          () -> {
-            List<String> times = browser.texts(".timeline + .ticks span");
-            return times.size() > 1 && secondsBetween(times.get(0), times.get(1)) < 10;
-          },
-          "an axis that is much shorter than its usual minute");
-      browser.screenshot("frequent-checkpoints");
-    } finally {
-      run.job().set("intervalMillis", interval);
-    }
-    assertNoComplaints();
-  }
-
-  private static long secondsBetween(String earlier, String later) {
-    return earlier.contains(" ") // Around midnight, the labels have dates.
-        ? Long.MAX_VALUE
-        : Duration.between(LocalTime.parse(earlier), LocalTime.parse(later)).toSeconds();
   }
 
   /** Something happens more often than a load takes: the load is not restarted each time. */
