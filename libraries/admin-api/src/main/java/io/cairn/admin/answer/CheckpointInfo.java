@@ -43,7 +43,8 @@ import org.jspecify.annotations.Nullable;
  * @param blamed the longest step of that path, or the step that the checkpoint lacks; absent if
  *     unknown
  * @param flink the same values under Flink's field names
- * @param tasks the tasks in the order of their numbers; empty if the checkpoint is part of a list
+ * @param tasks the tasks in the order of their numbers, or only the notable ones by rank if the
+ *     history has dropped the others; empty if the checkpoint is part of a list
  */
 public record CheckpointInfo(
     long id,
@@ -125,7 +126,7 @@ public record CheckpointInfo(
    * One task's progress in the checkpoint.
    *
    * @param rank the place among the slowest tasks, from 0. Those that the checkpoint lacks lead
-   *     * @param since when the task entered its current phase, in milliseconds since 1970 by the
+   * @param since when the task entered its current phase, in milliseconds since 1970 by the
    *     leader's clock; null once the task has acknowledged
    * @param barrierDelayMillis how long the task itself delayed the barrier after its last input had
    *     sent it

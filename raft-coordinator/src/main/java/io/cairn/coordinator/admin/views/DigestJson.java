@@ -9,7 +9,6 @@ import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
 import io.cairn.coordinator.state.model.AbortTexts;
 import io.cairn.coordinator.state.model.CheckpointDigest;
 import io.cairn.coordinator.state.model.JobState;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -112,7 +111,6 @@ final class DigestJson {
                     task.stateBytes(),
                     null,
                     ""))
-        .sorted(Comparator.comparingInt(CheckpointInfo.Task::task))
         .toList();
   }
 }
