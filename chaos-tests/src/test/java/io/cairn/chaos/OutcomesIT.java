@@ -10,8 +10,10 @@ import io.cairn.admin.answer.Accepted;
 import io.cairn.admin.answer.CauseInfo;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.OperationInfo;
+import io.cairn.api.SinceLevel;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.cli.wanted.JobSubmission;
+import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.LocalCluster;
@@ -73,6 +75,10 @@ class OutcomesIT {
             .withAgents(List.of("a1"), 8, List.of());
     cluster = LocalCluster.create(plan, new Loopback(), log::info);
     cluster.start();
+    Await.until(
+        BOUND,
+        () -> client().cluster().formatLevel() >= SinceLevel.OUTCOMES,
+        () -> "the level that has operations");
     jar = JobJar.of(ThrowingJob.class, files);
     browser = Browser.start();
     browser.open("http://" + cluster.adminAddresses().get(0) + "/");

@@ -8,6 +8,7 @@ import io.cairn.admin.AdminClient;
 import io.cairn.admin.answer.Accepted;
 import io.cairn.admin.answer.LeaderHistory;
 import io.cairn.admin.answer.OperationInfo;
+import io.cairn.api.SinceLevel;
 import io.cairn.cli.CairnMain;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.cli.wanted.JobSubmission;
@@ -59,6 +60,10 @@ class TrueCausesIT {
             .withAgents(List.of("a1", "a2"), 8, Jvm.quickStart(512));
     cluster = LocalCluster.create(plan, new Loopback(), log::info);
     cluster.start();
+    Await.until(
+        BOUND,
+        () -> client().cluster().formatLevel() >= SinceLevel.OUTCOMES,
+        () -> "the level that has operations");
     browser = Browser.start();
     browser.open("http://" + cluster.adminAddress("c1") + "/");
   }

@@ -10,6 +10,7 @@ import io.cairn.admin.answer.AlarmInfo;
 import io.cairn.admin.answer.HealthInfo;
 import io.cairn.admin.answer.MemberHealth;
 import io.cairn.admin.answer.MembershipInfo;
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.replication.Await;
 import io.cairn.coordinator.replication.DirectoryLock;
@@ -168,6 +169,7 @@ class CoordinatorTest {
               throw new AssertionError(e);
             }
           });
+      awaitAnswer(0, "cluster", "\"formatLevel\":" + SinceLevel.OUTCOMES);
       for (int member = 0; member < 3; member++) {
         HttpResponse<String> answer = call(member, "POST", "jobs", JOB);
         assertEquals("{\"jobId\":1,\"operationId\":1}", answer.body());
