@@ -36,7 +36,7 @@ final class TopicSource<T> implements Source<T>, Preflight {
 
   /**
    * The longest delay that polling adds to a message. The fetcher goes on during the pause. Shorter
-   * ones cost a busy job a tenth of a core for wake-ups.
+   * ones cost a busy job a twentieth of a core for wake-ups.
    */
   private static final Poll PAUSE = Poll.idle(Duration.ofMillis(2));
 
