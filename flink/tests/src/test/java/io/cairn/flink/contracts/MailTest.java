@@ -174,7 +174,9 @@ final class MailTest {
     public void onTimer(long at, OnTimerContext context, Collector<Long> out)
         throws InterruptedException {
       counted.incrementAndGet();
-      Thread.sleep(released ? 0 : 70);
+      if (!released) {
+        Thread.sleep(70);
+      }
     }
   }
 
