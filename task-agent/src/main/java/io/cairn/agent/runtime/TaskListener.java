@@ -40,7 +40,7 @@ public interface TaskListener {
   /**
    * Called when a sink task has committed all its transactions up to this checkpoint.
    *
-   * @param tookMillis the time since the agent heard that the checkpoint had completed
+   * @param tookMillis the time since the task could begin the commit
    */
   void committed(int task, long checkpointId, long tookMillis);
 
