@@ -168,10 +168,13 @@ class CriticalPathIT {
       browser.awaitText("median wait for a commit");
       browser.click("Newest");
       List<String> rows = browser.texts("td:first-child a[href*='/checkpoints/']");
+      // An alarm or a chart that appears above the list does this at any moment.
+      browser.run("document.querySelector('main').style.paddingTop = '600px'");
       long since = job.lastCompleted();
       browser.await(() -> job.lastCompleted() > since + 100, "a hundred further checkpoints");
       assertEquals(rows, browser.texts("td:first-child a[href*='/checkpoints/']"));
 
+      browser.run("document.querySelector('main').style.paddingTop = ''");
       browser.click("Slowest");
       browser.awaitText("waited longest for");
       browser.wholePage(1_200);

@@ -27,15 +27,21 @@ export const queries = (job, mine) => ({
   aborted: { path: `jobs/${job}/checkpoints?only=aborted&limit=${LISTED}`, every: IDLE_MILLIS, optional: true },
 });
 
+const release = () => {
+  if (held === null) return;
+  held = null;
+  redraw();
+};
+
+// Only the pointer's own move counts. A card also leaves the pointer when an alarm appears above it.
+document.addEventListener('pointermove', ({ target }) => target.closest?.('.steady') || release());
+document.documentElement.addEventListener('pointerleave', release);
+
 const steady = (answers, content) => {
   const hold = ({ pointerType }) => {
     if (pointerType !== 'touch') held ??= answers;
   };
-  const release = () => {
-    held = null;
-    redraw();
-  };
-  return html`<section class="card" @pointerenter=${hold} @pointermove=${hold} @pointerleave=${release}>${content}</section>`;
+  return html`<section class="card steady" @pointerenter=${hold} @pointermove=${hold}>${content}</section>`;
 };
 
 const listsOf = ({ list, slowest, aborted }) => ({ newest: list.checkpoints, slowest: slowest?.checkpoints ?? [], aborted: aborted?.checkpoints ?? [] });
