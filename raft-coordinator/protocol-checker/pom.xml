@@ -82,7 +82,7 @@
                 <class>io.cairn.coordinator.protocol.Retention</class>
                 <class>io.cairn.coordinator.protocol.Taking*</class>
                 <class>io.cairn.coordinator.store.StoreReader</class>
-                <class>io.cairn.coordinator.store.JournalRecord*</class>
+                <class>io.cairn.coordinator.store.StoredAcks*</class>
                 <class>io.cairn.agent.uploads.JobUploads</class>
                 <class>io.cairn.storage.snapshot.AppendRule</class>
               </targetClasses>

@@ -34,9 +34,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Real processes and a real HDFS: a job with an interval of 20 ms keeps a changelog, and appends to
- * open segments and to a journal. Its writers are busy most of the time, so a kill usually meets an
- * append.
+ * Real processes and a real HDFS: a job with an interval of 20 ms keeps a changelog, and appends
+ * its snapshots and acks to open segments. Its writers are busy most of the time, so a kill usually
+ * meets an append.
  */
 class FrequentCheckpointsIT {
   private static final Logger log = LoggerFactory.getLogger(FrequentCheckpointsIT.class);
@@ -132,8 +132,8 @@ class FrequentCheckpointsIT {
     try (BlobStore store = BlobStores.open(URI.create(cluster.store()), cluster.hadoopSettings())) {
       assertTrue(
           store.list(root + "/segments").stream()
-              .anyMatch(file -> file.name().endsWith(".open.seg")));
-      assertTrue(store.deleteTree(root + "/segments") && store.deleteTree(root + "/journals"));
+              .anyMatch(file -> file.name().endsWith(".acks.open.seg")));
+      assertTrue(store.deleteTree(root + "/segments"));
     }
     job.await(
         "a checkpoint that is whole again",
@@ -154,10 +154,6 @@ class FrequentCheckpointsIT {
       job.drain();
       LedgerAudit.read(files.resolve("output/committed"), files.resolve("witness")).assertExact();
       try (BlobStore store = BlobStores.open(URI.create(fresh.store()), fresh.hadoopSettings())) {
-        Await.until(
-            BOUND,
-            () -> store.list("jobs/" + job.id() + "/journals").isEmpty(),
-            () -> "the journals of the ended job are still there");
         CheckpointReader.verify(
             store, StoredCheckpoint.read(store, "jobs/" + job.id(), awaitFiles(store, job)));
       }

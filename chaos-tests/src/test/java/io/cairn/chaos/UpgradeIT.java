@@ -141,7 +141,7 @@ class UpgradeIT {
       replace(run, "a1"); // An attempt keeps the level with which it was deployed.
       Await.until(
           FlightDelaysRun.BOUND,
-          () -> hasOpenFile(store, job + "/journals") && hasOpenFile(store, job + "/segments"),
+          () -> hasOpenFile(store, job + "/segments"),
           () -> "the job appends to open files");
       replace(run, "a2");
       awaitExactOutput(run);

@@ -125,5 +125,11 @@ public final class SinceLevel {
   /** The state holds the outcomes of commands, and the codes of causes. */
   public static final int OUTCOMES = 16;
 
+  /** Frequent checkpoints store their acks in their segments, and reserve the next id. */
+  public static final int STORED_ACKS = 16;
+
+  /** An ack says whether its task is idle, and an idle job skips checkpoints. */
+  public static final int IDLE_JOBS = 16;
+
   private SinceLevel() {}
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Simulates frequent checkpoints on a store that can append, and plants bugs in the journals. */
+/** Simulates frequent checkpoints on a store that can append, and plants a bug in their marks. */
 @Tag("simulator")
 class AppendsSimulationTest {
   private static final String COORDINATOR = "io.cairn.coordinator.";
@@ -20,7 +20,7 @@ class AppendsSimulationTest {
   @RegisterExtension final PlantedBugs planted = new PlantedBugs();
 
   @Test
-  void everyInvariantHoldsWithOpenSegmentsAndJournals() throws InterruptedException {
+  void everyInvariantHoldsWithOpenSegmentsAndStoredAcks() throws InterruptedException {
     Simulate.Summary summary =
         Simulate.seeds(
             Simulate.FIRST_SEED, Boolean.getBoolean("cairn.full") ? 1_500 : 45, Often.APPENDS);
@@ -28,21 +28,9 @@ class AppendsSimulationTest {
     assertEquals(List.of(), SimStore.missedAppends(summary.counts()));
   }
 
-  /** In this seed, a paused leader wakes up and begins a journal for a job that has finished. */
   @Test
-  void aLateJournalOfAFormerLeaderIsDeleted() throws InterruptedException {
-    Simulate.Summary summary = Simulate.seeds(416_460_135, 1, Often.APPENDS);
-    assertNull(summary.failed(), () -> Simulate.describe(summary.failed(), " --only appends"));
-  }
-
-  @Test
-  void aJournalThatIsNotSynced() throws Exception {
-    skipped("store.JobJournal", "sync", "without its metadata in the store");
-  }
-
-  @Test
-  void segmentsThatAreDeletedBeforeTheJournalKnows() throws Exception {
-    skipped("leader.store.StoreWork", "recordEnded", "a journal still offers");
+  void anAttemptThatStartsBeforeTheStoredAcksAreGivenUp() throws Exception {
+    skipped("leader.store.StoreWork", "mark", "the store offers a newer one");
   }
 
   private void skipped(String type, String call, String check) throws Exception {

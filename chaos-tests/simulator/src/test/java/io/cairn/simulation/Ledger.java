@@ -248,12 +248,6 @@ final class Ledger {
     if (names.length < 4 || !names[0].equals("jobs")) {
       return;
     }
-    if (names[2].equals("journals")) {
-      world.count("journal deleted");
-      world.trace("", "%s is deleted", path);
-      stored.mayDeleteJournal(state.job(new JobId(Long.parseLong(names[1]))), path);
-      return;
-    }
     if (names[2].equals("segments")) {
       JobId id = new JobId(Long.parseLong(names[1]));
       world.count("segment deleted");

@@ -164,12 +164,10 @@ final class Recovery {
    */
   private String unclean(JobState job) {
     StoredFiles stored = cluster.ledger().stored();
-    if (job.status().isEnded() && stored.hasJournal(job)) {
-      return "its journals are deleted";
-    }
+
     for (CheckpointState checkpoint : job.completed()) {
       if (!stored.isPublished(job, checkpoint)
-          && (job.status().isEnded() || !stored.isInJournal(job, checkpoint))) {
+          && (job.status().isEnded() || !stored.isInSegments(job, checkpoint))) {
         return "checkpoint " + checkpoint.id() + " is published";
       }
     }

@@ -84,8 +84,10 @@ final class RestoredLog {
       CheckpointState newest = job.checkpoint(job.newestCompleted());
       if (newest != null
           && (cluster.ledger().stored().isPublished(job, newest)
-              || cluster.ledger().stored().isInJournal(job, newest))
-          && (old == null || newest.id().compareTo(old.lastCheckpoint()) > 0)) {
+              || cluster.ledger().stored().isInSegments(job, newest))
+          && (old == null
+              || (newest.id().compareTo(old.lastCheckpoint()) > 0
+                  && !newest.id().equals(old.checkpoints().reserved())))) {
         return true;
       }
     }

@@ -99,8 +99,7 @@ final class SimStore implements AppendingStore {
   static List<String> missedAppends(Map<String, Integer> counts) {
     return Stream.of(
             "snapshot appended",
-            "completed in a journal",
-            "journal deleted",
+            "completed from stored acks",
             "append cut off",
             "fault: store fails sync",
             "log restored")

@@ -14,11 +14,11 @@ import io.cairn.coordinator.store.FoundCheckpoint;
 import io.cairn.coordinator.store.StorePaths;
 import io.cairn.coordinator.store.StoreReader;
 import io.cairn.storage.blob.InMemoryBlobStore;
+import io.cairn.storage.snapshot.AckRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 
 /** What is in the blob store, by its true listing, against what the log says should be. */
@@ -58,7 +58,7 @@ final class StoredFiles {
         checkpoint.id());
     if (read(job, metadata(checkpoint) + ".pending") == null
         && read(job, metadata(checkpoint)) == null) {
-      world.count("completed in a journal");
+      world.count("completed from stored acks");
     }
   }
 
@@ -66,66 +66,69 @@ final class StoredFiles {
       InMemoryBlobStore store, JobState job, CheckpointState checkpoint) {
     try {
       byte[] metadata = new StoreReader(store).bytes(StorePaths.checkpoint(job.id(), checkpoint));
-      return metadata != null && MetadataCodec.stampOf(metadata).equals(checkpoint.metadata());
+      return isOf(metadata, checkpoint);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /** Checks that no journal is deleted that alone has the metadata of a completed checkpoint. */
-  void mayDeleteJournal(JobState job, String path) {
-    InMemoryBlobStore rest = new InMemoryBlobStore();
-    rest.allowAppends();
-    for (String file : files.paths()) {
-      if (job != null
-          && !file.equals(path)
-          && (file.contains("/journals/") || file.contains("/_metadata"))) {
-        rest.overwrite(file, read(file));
-      }
-    }
-    for (CheckpointState checkpoint : job == null ? List.<CheckpointState>of() : job.completed()) {
-      Violation.unless(
-          hasMetadata(rest, job, checkpoint) || !hasMetadata(files, job, checkpoint),
-          "%s is deleted, and checkpoint %s is only there",
-          path,
-          checkpoint.id());
+  /** Without a file, the log has no checksum, so the handles are compared. */
+  private static boolean isOf(byte[] metadata, CheckpointState checkpoint) {
+    try {
+      return metadata != null
+          && (checkpoint.completedInSegments()
+              ? MetadataCodec.decode(metadata).handles().equals(checkpoint.tasks().handles())
+              : MetadataCodec.stampOf(metadata).equals(checkpoint.metadata()));
+    } catch (IOException e) {
+      return false;
     }
   }
 
   /**
-   * Checks that a restore from the store alone would not choose a checkpoint that needs the
-   * segment.
+   * Checks that a restore from the store alone would not choose stored acks that need the segment.
    */
-  private void checkJournals(JobId id, String segment) {
+  private void checkRestorePoint(JobId id, JobState job, String segment) {
+    if (job == null || job.files().holders().isEmpty() || !segment.contains(AckRecord.MARK)) {
+      return;
+    }
     try {
-      StoreReader reader = new StoreReader(files);
-      // A former leader may offer an older checkpoint at any time, as it may with a pending file.
-      String newest =
-          reader.list(StorePaths.job(id)).stream()
-              .filter(one -> !one.savepoint())
-              .map(StoreReader.Listed::directory)
-              .findFirst()
-              .orElse(null);
-      FoundCheckpoint found = newest == null || files.exists(newest) ? null : reader.read(newest);
+      FoundCheckpoint found = new StoreReader(files).restorePoint(StorePaths.job(id));
       Violation.unless(
-          found == null || !found.segments().contains(new SegmentPath(segment)),
-          "%s is deleted, and a journal still offers %s",
+          found == null
+              || files.exists(found.directory())
+              || !found.segments().contains(new SegmentPath(segment)),
+          "%s is deleted, and the store still offers %s",
           segment,
-          newest);
+          found == null ? "" : found.directory());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /** Whether a journal has the checkpoint's metadata. */
-  boolean isInJournal(JobState job, CheckpointState checkpoint) {
-    return files.mayAppend()
-        && read(job, metadata(checkpoint) + ".pending") == null
-        && hasMetadata(files, job, checkpoint);
+  /**
+   * Checks that a restore from the store alone would choose no checkpoint whose output an attempt
+   * that starts now rolls back.
+   */
+  void attemptStarts(JobState job) {
+    if (job.checkpoints().live().values().stream().noneMatch(one -> one.context().storesAcks())) {
+      return;
+    }
+    try {
+      FoundCheckpoint found = new StoreReader(files).restorePoint(StorePaths.job(job.id()));
+      Violation.unless(
+          found == null || found.metadata().checkpoint().compareTo(job.newestCompleted()) <= 0,
+          "an attempt starts from checkpoint %s, and the store offers a newer one",
+          job.newestCompleted());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
-  boolean hasJournal(JobState job) {
-    return files.exists("jobs/" + job.id().value() + "/journals");
+  /** Returns whether the checkpoint is whole in its segments. */
+  boolean isInSegments(JobState job, CheckpointState checkpoint) {
+    return checkpoint.completedInSegments()
+        && read(job, metadata(checkpoint) + ".pending") == null
+        && hasMetadata(files, job, checkpoint);
   }
 
   /** What paths in its handles are relative to: a savepoint has all that it needs in its own. */
@@ -149,7 +152,7 @@ final class StoredFiles {
   /** Whether the checkpoint's metadata can be restored from. */
   boolean isPublished(JobState job, CheckpointState checkpoint) {
     byte[] metadata = read(job, metadata(checkpoint));
-    return metadata != null && MetadataCodec.stampOf(metadata).equals(checkpoint.metadata());
+    return isOf(metadata, checkpoint);
   }
 
   /** Takes note of what may be deleted from now on. */
@@ -168,9 +171,7 @@ final class StoredFiles {
     Violation.unless(job == null || !isNeeded(job, segment), "%s is deleted and needed", path);
     Violation.unless(
         condemned.contains(id.value() + "/" + path), "%s is deleted uncondemned", path);
-    if (files.mayAppend()) {
-      checkJournals(id, path);
-    }
+    checkRestorePoint(id, job, path);
   }
 
   /** By the acks themselves, not by the product's own count of holders. */

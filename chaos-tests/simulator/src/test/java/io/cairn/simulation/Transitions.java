@@ -85,6 +85,9 @@ final class Transitions {
         }
       }
     }
+    if (event instanceof JobEvent.StartAttempt start && before.jobs() != after.jobs()) {
+      stored.attemptStarts(after.existing(start.job()));
+    }
     if (event instanceof MemberEvent.FormatRaised) {
       // The leader may have placed a job under the old level, and that entry may still follow.
       slots.observe(world, before);

@@ -2,6 +2,7 @@ package io.cairn.simulation;
 
 import io.cairn.agent.session.Report;
 import io.cairn.agent.snapshot.JobPaths;
+import io.cairn.agent.snapshot.SnapshotHandles;
 import io.cairn.agent.uploads.JobUploads;
 import io.cairn.agent.uploads.SnapshotId;
 import io.cairn.protocol.v1.CheckpointComplete;
@@ -9,18 +10,26 @@ import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.RunningCheckpoint;
 import io.cairn.protocol.v1.SnapshotHandle;
+import io.cairn.protocol.v1.SnapshotStats;
 import io.cairn.protocol.v1.TaskPhase;
+import io.cairn.storage.blob.AppendingStore;
 import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.OpenFile;
+import io.cairn.storage.snapshot.AckRecord;
 import io.cairn.storage.snapshot.AppendRule;
+import io.cairn.storage.snapshot.Bytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
@@ -34,6 +43,8 @@ final class Uploads implements JobUploads.Actions<SnapshotHandle> {
   private final Map<Long, JobUploads<SnapshotHandle>> jobs = new HashMap<>();
   private final Map<SnapshotId, SimAttempt> takers = new HashMap<>();
   private final Map<String, OpenSegment> open = new HashMap<>();
+  private final Set<SnapshotId> storingAcks = new HashSet<>();
+  private final Set<SnapshotId> inherited = new HashSet<>();
   private int files;
 
   /** The open segment of one task of one attempt. */
@@ -56,6 +67,7 @@ final class Uploads implements JobUploads.Actions<SnapshotHandle> {
     this.agent = agent;
     this.world = agent.cluster().world();
     this.store = store;
+    agent.disk().ids().forEach(inherited::add);
     agent.disk().ids().forEach(id -> job(id.jobId()).inherited(id, agent.disk().handle(id)));
   }
 
@@ -83,7 +95,7 @@ final class Uploads implements JobUploads.Actions<SnapshotHandle> {
   private SimAttempt taker(SnapshotId id) {
     return takers.computeIfAbsent(
         id,
-        inherited -> {
+        absent -> {
           world.count("upload resumed");
           world.trace(agent.id, "resumes task %d of checkpoint %d", id.task(), id.checkpointId());
           Deploy deploy = agent.disk().get(id).deploy();
@@ -106,6 +118,13 @@ final class Uploads implements JobUploads.Actions<SnapshotHandle> {
     SimAttempt attempt = taker(id);
     byte[] state = agent.disk().get(id).state();
     files++;
+    boolean storesAck =
+        running.getStoresAcks()
+            && !inherited.contains(id)
+            && (id.task() > 0 || !running.getMetadataTemplate().isEmpty());
+    if (storesAck) {
+      storingAcks.add(id);
+    }
     long checkpoint = running.getCheckpointId();
     String root = JobPaths.root(attempt.jobId(), running);
     String path =
@@ -118,7 +137,9 @@ final class Uploads implements JobUploads.Actions<SnapshotHandle> {
             + "-"
             + agent.nonce()
             + "-"
-            + files
+            + (appends(running) ? "t" + id.task() + "-" + new UUID(id.attempt(), files) : files)
+            + (storesAck ? AckRecord.MARK : "")
+            + (appends(running) ? AppendingStore.MARK : "")
             + ".seg";
     world.after(
         attempt.faults().uploadDelay(),
@@ -140,13 +161,18 @@ final class Uploads implements JobUploads.Actions<SnapshotHandle> {
   private record Content(
       String root, String path, byte[] state, RunningCheckpoint running, SnapshotHandle base) {}
 
+  private boolean appends(RunningCheckpoint running) {
+    return running.getAppends() && store.mayAppend();
+  }
+
   private void write(SimAttempt attempt, SnapshotId id, Content content) {
-    if (content.running().getAppends() && store.mayAppend()) {
+    if (appends(content.running())) {
       append(attempt, id, content);
       return;
     }
     String full = content.root() + "/" + content.path();
-    byte[] file = withPath(content.path(), content.state());
+    SnapshotHandle handle = handleOf(attempt, id, content, content.path().length());
+    byte[] file = contentOf(id, content, handle);
     BlobOutput out;
     try {
       out = store.create(full);
@@ -165,7 +191,7 @@ final class Uploads implements JobUploads.Actions<SnapshotHandle> {
             declined(attempt, id);
             return;
           }
-          written(attempt, id, content, content.path().length());
+          written(id, handle);
         });
   }
 
@@ -175,6 +201,7 @@ final class Uploads implements JobUploads.Actions<SnapshotHandle> {
     OpenSegment segment = open.remove(key);
     try {
       if (segment != null
+          && segment.path.contains(AckRecord.MARK) == storingAcks.contains(id)
           && AppendRule.allows(segment.path, segment.checkpoint, id.checkpointId(), ofBase)
           && world.chance(0.8)) {
         world.count("snapshot appended");
@@ -184,20 +211,18 @@ final class Uploads implements JobUploads.Actions<SnapshotHandle> {
                 content.path(),
                 store.createOpen(content.root() + "/" + content.path()).orElseThrow());
       }
-      byte[] bytes = withPath(segment.path, content.state());
-      int offset = segment.length + segment.path.length();
+      Content appended =
+          new Content(
+              content.root(), segment.path, content.state(), content.running(), content.base());
+      SnapshotHandle handle =
+          handleOf(attempt, id, appended, segment.length + segment.path.length());
+      byte[] bytes = contentOf(id, appended, handle);
       segment.file.write(Arrays.copyOf(bytes, bytes.length + OpenFile.paddingAfter(bytes.length)));
       segment.length += bytes.length + OpenFile.paddingAfter(bytes.length);
       segment.file.sync();
       segment.checkpoint = id.checkpointId();
       open.put(key, segment);
-      Content appended =
-          new Content(
-              content.root(), segment.path, content.state(), content.running(), content.base());
-      world.after(
-          attempt.faults().uploadDelay(),
-          agent.life(),
-          () -> written(attempt, id, appended, offset));
+      world.after(attempt.faults().uploadDelay(), agent.life(), () -> written(id, handle));
     } catch (IOException e) {
       declined(attempt, id);
     }
@@ -210,7 +235,25 @@ final class Uploads implements JobUploads.Actions<SnapshotHandle> {
     }
   }
 
-  private void written(SimAttempt attempt, SnapshotId id, Content content, int offset) {
+  /** Returns the bytes of a snapshot. Each task stores its own ack, which is the worst case. */
+  private byte[] contentOf(SnapshotId id, Content content, SnapshotHandle handle) {
+    byte[] snapshot = withPath(content.path(), content.state());
+    if (!storingAcks.contains(id)) {
+      return snapshot;
+    }
+    RunningCheckpoint running = content.running();
+    Bytes template =
+        id.task() == 0 ? Bytes.copyOf(running.getMetadataTemplate().toByteArray()) : Bytes.EMPTY;
+    byte[] ack =
+        new AckRecord(
+                id.checkpointId(),
+                new AckRecord.Head(running.getRetainedList(), template),
+                new TreeMap<>(Map.of(id.task(), SnapshotHandles.fromWire(handle))))
+            .encode(content.path());
+    return ByteBuffer.allocate(snapshot.length + ack.length).put(snapshot).put(ack).array();
+  }
+
+  private SnapshotHandle handleOf(SimAttempt attempt, SnapshotId id, Content content, int offset) {
     List<String> segments = new ArrayList<>();
     if (content.base() != null) {
       content.base().getSegmentsList().stream()
@@ -226,15 +269,17 @@ final class Uploads implements JobUploads.Actions<SnapshotHandle> {
         .put(content.path() + "@" + offset, new Index(id.checkpointId(), segments));
     boolean large = attempt.graph().operator(id.task()).equals(Standbys.LARGE_OPERATOR);
     long claimedBytes = large ? agent.cluster().setup().stateBytes() : 0;
-    SnapshotHandle handle =
-        SnapshotHandle.newBuilder()
-            .setSegment(content.path())
-            .setIndexOffset(offset)
-            .setIndexLength(content.state().length)
-            .setIndexCrc32C(crc(content.state()))
-            .addAllSegments(segments)
-            .setStateBytes(Math.max(claimedBytes, content.state().length))
-            .build();
+    return SnapshotHandle.newBuilder()
+        .setSegment(content.path())
+        .setIndexOffset(offset)
+        .setIndexLength(content.state().length)
+        .setIndexCrc32C(crc(content.state()))
+        .addAllSegments(segments)
+        .setStateBytes(Math.max(claimedBytes, content.state().length))
+        .build();
+  }
+
+  private void written(SnapshotId id, SnapshotHandle handle) {
     agent.disk().uploaded(id, handle);
     job(id.jobId()).uploaded(id, handle, this);
   }
@@ -251,6 +296,7 @@ final class Uploads implements JobUploads.Actions<SnapshotHandle> {
                 .setTask(id.task())
                 .setCheckpointId(id.checkpointId())
                 .setHandle(handle)
+                .setStats(SnapshotStats.newBuilder().setStoredAcks(storingAcks.remove(id) ? 1 : 0))
                 .build()));
   }
 

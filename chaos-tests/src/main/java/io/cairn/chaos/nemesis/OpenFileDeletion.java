@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Deletes the segments and journals to which frequent checkpoints are appending. HDFS lets their
- * writers go on without an error. They must notice the loss by themselves, so that the store soon
- * has a whole checkpoint of each job again.
+ * Deletes the segments to which frequent checkpoints are appending. HDFS lets their writers go on
+ * without an error. They must notice the loss by themselves, so that the store soon has a whole
+ * checkpoint of each job again.
  */
 public final class OpenFileDeletion implements Nemesis {
   /** The name on the command line. */

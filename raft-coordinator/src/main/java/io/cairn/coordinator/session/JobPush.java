@@ -2,6 +2,7 @@ package io.cairn.coordinator.session;
 
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.replication.Term;
+import io.cairn.coordinator.state.model.AttemptState;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Placement;
@@ -86,7 +87,13 @@ final class JobPush {
     JobView view =
         job == null ? JobViews.unknown(term, id) : cache.view(term, job, state.members().format());
     if (!view.equals(sent.put(id, view))) {
-      connection.send(CoordinatorMessage.newBuilder().setView(view).build());
+      AttemptState attempt = job == null ? null : job.attempt();
+      boolean hasFirstTask =
+          job != null && attempt != null && attempt.placement().get(0).equals(self);
+      connection.send(
+          CoordinatorMessage.newBuilder()
+              .setView(hasFirstTask ? JobViews.withTemplates(view, state, job) : view)
+              .build());
     }
   }
 

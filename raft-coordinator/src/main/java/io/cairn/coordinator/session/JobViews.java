@@ -1,17 +1,22 @@
 package io.cairn.coordinator.session;
 
+import com.google.protobuf.ByteString;
 import io.cairn.api.SinceLevel;
+import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.leader.CodeChange;
-import io.cairn.coordinator.leader.store.FrequentCheckpoints;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.SavepointInfo;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.graph.RegionAttempts;
 import io.cairn.coordinator.state.model.AttemptState;
+import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.SavepointName;
 import io.cairn.coordinator.state.model.Upgrade;
+import io.cairn.coordinator.state.rules.checkpoints.FrequentCheckpoints;
+import io.cairn.coordinator.state.rules.checkpoints.ReservationRules;
 import io.cairn.coordinator.state.setting.JobSettings;
 import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.JobId;
@@ -55,24 +60,61 @@ final class JobViews {
       view.addAllFinishing(CodeChange.operatorsOf(upgrade.request().dropped()));
     }
     for (CheckpointState open : job.unfinished()) {
-      SavepointInfo info = open.savepoint();
-      RunningCheckpoint.Builder running =
-          RunningCheckpoint.newBuilder()
-              .setSavepoint(info == null ? "" : SavepointName.directory(info.name(), open.id()))
-              .setCheckpointId(open.id().value())
-              .setKindValue(open.kind().code())
-              .setBaseCheckpoint(open.base().value())
-              .setAppends(FrequentCheckpoints.includes(formatLevel, job, open))
-              .setAcksWanted(open.status().wantsAcks());
-      long timeout = job.policy().get(Setting.ALIGNMENT_TIMEOUT_MILLIS);
-      if (formatLevel >= SinceLevel.UNALIGNED_CHECKPOINTS
-          && open.kind().mayBeUnaligned()
-          && timeout != JobSettings.NEVER) {
-        running.setUnalignAfterMillis(timeout);
-      }
-      view.addRunning(running);
+      view.addRunning(running(job, open, formatLevel));
+    }
+    if (!job.checkpoints().reserved().isNone()) {
+      CheckpointState last = job.existing(job.lastCheckpoint());
+      view.addRunning(
+          running(job, last, formatLevel)
+              .setCheckpointId(job.checkpoints().reserved().value())
+              .setBaseCheckpoint(last.id().value())
+              .setAcksWanted(true)
+              .setBeginAfterMillis(
+                  ReservationRules.dueElapsedMillis(job) - last.endedElapsedMillis()));
     }
     return view.build();
+  }
+
+  private static RunningCheckpoint.Builder running(
+      JobState job, CheckpointState open, int formatLevel) {
+    SavepointInfo info = open.savepoint();
+    RunningCheckpoint.Builder running =
+        RunningCheckpoint.newBuilder()
+            .setSavepoint(info == null ? "" : SavepointName.directory(info.name(), open.id()))
+            .setCheckpointId(open.id().value())
+            .setKindValue(open.kind().code())
+            .setBaseCheckpoint(open.base().value())
+            .setAppends(FrequentCheckpoints.mayAppend(formatLevel, job, open))
+            .setAcksWanted(open.status().wantsAcks());
+    long timeout = job.policy().get(Setting.ALIGNMENT_TIMEOUT_MILLIS);
+    if (formatLevel >= SinceLevel.UNALIGNED_CHECKPOINTS
+        && open.kind().mayBeUnaligned()
+        && timeout != JobSettings.NEVER) {
+      running.setUnalignAfterMillis(timeout);
+    }
+    if (open.context().storesAcks()) {
+      running.setStoresAcks(true);
+      job.retained().forEach(retained -> running.addRetained(retained.id().value()));
+    }
+    return running;
+  }
+
+  /**
+   * Returns the view for the agent of task 0, which stores the rest of the metadata with its acks.
+   */
+  static JobView withTemplates(JobView view, ClusterState state, JobState job) {
+    JobView.Builder full = view.toBuilder();
+    for (RunningCheckpoint.Builder running : full.getRunningBuilderList()) {
+      if (running.getStoresAcks() && running.getAcksWanted()) {
+        CheckpointState open =
+            running.hasBeginAfterMillis()
+                ? ReservationRules.planned(state, job)
+                : job.existing(new CheckpointId(running.getCheckpointId()));
+        running.setMetadataTemplate(
+            ByteString.copyFrom(MetadataCodec.template(state.clusterId(), job, open)));
+      }
+    }
+    return full.build();
   }
 
   private static void addRegions(JobView.Builder view, AttemptState attempt) {

@@ -5,13 +5,16 @@ import io.cairn.coordinator.replication.CommandRejectedException;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.event.AgentEvent;
+import io.cairn.coordinator.state.event.Batch;
 import io.cairn.coordinator.state.event.Event;
+import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.state.setting.SalvageWait;
 import io.cairn.process.Futures;
 import io.cairn.protocol.v1.AgentMessage;
 import io.cairn.protocol.v1.AgentReport;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -22,11 +25,17 @@ import org.jspecify.annotations.Nullable;
  * statuses, checkpoint acks and sink commits. Once a report has been applied, this class confirms
  * it to the agent.
  *
- * <p>A report waits if the log cannot accept it yet. If it is unknown whether a report was logged,
- * the session is ended. The agent then reconnects and sends all unconfirmed reports again. Only the
- * single thread that runs all sessions may use this class.
+ * <p>A report waits if the log cannot accept it yet, or for the other {@linkplain FrequentReports
+ * reports of a frequent checkpoint}. If it is unknown whether a report was logged, the session is
+ * ended. The agent then reconnects and sends all unconfirmed reports again. Only the single thread
+ * that runs all sessions may use this class.
  */
 final class Reports {
+  /**
+   * Reports share a proposal up to this size, which is a quarter of that of the largest single one.
+   */
+  private static final long MAX_BYTES_TOGETHER = 256 << 10;
+
   private final Sessions sessions;
   private final ReplicatedState replicated;
   private final Executor owner;
@@ -76,6 +85,7 @@ final class Reports {
    * fails, the agent is declared lost later, when its lease expires.
    */
   void leaves(AgentSession session) {
+    flush();
     Term term = sessions.leading();
     if (term != null) {
       var unused =
@@ -100,22 +110,81 @@ final class Reports {
     }
   }
 
-  /** Proposes the waiting reports in their order of arrival, until the log accepts no more. */
-  void retry() {
+  /**
+   * Proposes the waiting reports, except those that can wait for the rest of a frequent checkpoint.
+   */
+  private void retry() {
+    propose(false);
+  }
+
+  /** Proposes all waiting reports. Call it periodically, because that bounds their wait. */
+  void flush() {
+    propose(true);
+  }
+
+  /** Proposes reports in their order of arrival, until the log accepts no more. */
+  private void propose(boolean all) {
     Term term = sessions.leading();
     while (term != null && !waiting.isEmpty()) {
-      Waiting head = waiting.remove();
-      if (!sessions.isHere(head.agent)) {
-        head.agent.share().settled(head.bytes);
-        continue;
+      ClusterState state = replicated.state();
+      List<Waiting> together = new ArrayList<>();
+      List<Event> events = new ArrayList<>();
+      boolean isFull = takeTogether(together, events);
+      if (!all && !isFull && FrequentReports.canWait(state, events)) {
+        putBack(together);
+        return;
       }
-      CompletableFuture<List<Outcome>> answer = replicated.propose(term, head.events);
+      if (together.isEmpty()) {
+        return;
+      }
+      CompletableFuture<List<Outcome>> answer = append(term, state, events);
       if (answer.isCompletedExceptionally() && isRejected(answer.handle((o, e) -> e).join())) {
-        waiting.addFirst(head);
+        putBack(together);
         return;
       }
       var unused =
-          answer.whenComplete((outcomes, error) -> owner.execute(() -> ended(head, error)));
+          answer.whenComplete((outcomes, error) -> owner.execute(() -> ended(together, error)));
+    }
+  }
+
+  private CompletableFuture<List<Outcome>> append(
+      Term term, ClusterState state, List<Event> events) {
+    List<Event> beginnings = FrequentReports.beginnings(state, events, troubles);
+    List<Event> all = new ArrayList<>(beginnings);
+    all.addAll(events);
+    // A log that may be an old copy completes nothing.
+    all.addAll(
+        replicated.trust().isGranted() ? FrequentReports.completions(state, events) : List.of());
+    if (Batch.count(all) <= Batch.MAX_EVENTS) {
+      return replicated.propose(term, all);
+    }
+    CompletableFuture<List<Outcome>> begun = replicated.propose(term, beginnings);
+    return begun.isCompletedExceptionally() ? begun : replicated.propose(term, events);
+  }
+
+  /** Takes the reports for one proposal, and returns whether it has room for no more. */
+  private boolean takeTogether(List<Waiting> together, List<Event> events) {
+    long bytes = 0;
+    int count = 0;
+    for (Waiting next = waiting.peek(); next != null; next = waiting.peek()) {
+      if (!sessions.isHere(next.agent)) {
+        waiting.remove().agent.share().settled(next.bytes);
+        continue;
+      }
+      bytes += next.bytes;
+      count += Batch.count(next.events);
+      if (!together.isEmpty() && (bytes > MAX_BYTES_TOGETHER || count > Batch.MAX_EVENTS / 4)) {
+        return true;
+      }
+      together.add(waiting.remove());
+      events.addAll(next.events);
+    }
+    return false;
+  }
+
+  private void putBack(List<Waiting> reports) {
+    for (int i = reports.size() - 1; i >= 0; i--) {
+      waiting.addFirst(reports.get(i));
     }
   }
 
@@ -127,13 +196,16 @@ final class Reports {
     waiting.clear();
   }
 
-  private void ended(Waiting report, @Nullable Throwable error) {
+  private void ended(List<Waiting> reports, @Nullable Throwable error) {
     if (error != null && isRejected(error) && sessions.leading() != null) {
-      waiting.addFirst(report); // the log was full, so the report was certainly not logged
-      return; // the report is retried after the next commit, or by the periodic sweep
+      putBack(reports); // the log was full, so the reports were certainly not logged
+      return; // they are retried after the next commit, or by the periodic sweep
     }
-    report.agent.share().settled(report.bytes);
-    if (sessions.isHere(report.agent)) {
+    for (Waiting report : reports) {
+      report.agent.share().settled(report.bytes);
+      if (!sessions.isHere(report.agent)) {
+        continue;
+      }
       if (error == null) {
         report.session.applied(report.batch);
       } else {

@@ -362,7 +362,7 @@ final class Sessions {
         liveness.heard(agent.session().agent(), agent.session().incarnation());
       }
     }
-    reports.retry();
+    reports.flush();
     forgetWhatIsGone(replicated.state());
   }
 

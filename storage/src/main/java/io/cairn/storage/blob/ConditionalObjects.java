@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.apache.hadoop.fs.BulkDelete;
 import org.apache.hadoop.fs.FSDataOutputStream;
@@ -54,6 +55,11 @@ final class ConditionalObjects implements FileWriting {
     if (isObject(file)) {
       throw new FileAlreadyExistsException(file.toString());
     }
+    return createUnique(file);
+  }
+
+  @Override
+  public FSDataOutputStream createUnique(Path file) throws IOException {
     return new FSDataOutputStream(ConditionalObject.begin(fileSystem, file), null);
   }
 
@@ -86,16 +92,25 @@ final class ConditionalObjects implements FileWriting {
   }
 
   /**
-   * Deletes an object with one request. Hadoop's ordinary deletion also lists the parent directory,
-   * and writes a marker object if that directory has become empty. S3 charges for both.
+   * Deletes objects below a directory, up to a thousand with one request. Hadoop's ordinary
+   * deletion also lists the parent directory, and writes a marker object if that directory has
+   * become empty. S3 charges for both.
    */
-  private void deleteObject(Path object) throws IOException {
-    try (BulkDelete deletion = fileSystem.createBulkDelete(object.getParent())) {
-      if (!deletion.bulkDelete(List.of(object)).isEmpty()) {
-        // The result has only the text of the refusal, whereas this call throws its exception.
-        fileSystem.delete(object, false);
+  void deleteAll(Path directory, List<Path> objects) throws IOException {
+    try (BulkDelete deletion = fileSystem.createBulkDelete(directory)) {
+      for (int from = 0; from < objects.size(); from += deletion.pageSize()) {
+        List<Path> page =
+            objects.subList(from, Math.min(objects.size(), from + deletion.pageSize()));
+        for (Map.Entry<Path, String> refused : deletion.bulkDelete(page)) {
+          // The result has only the text of the refusal, whereas this call throws its exception.
+          fileSystem.delete(refused.getKey(), false);
+        }
       }
     }
+  }
+
+  private void deleteObject(Path object) throws IOException {
+    deleteAll(object.getParent(), List.of(object));
   }
 
   /** Copies the source to the target. Returns false if the copy should be retried. */

@@ -11,7 +11,7 @@ import java.util.Optional;
  * Wraps a remote store, so that the message of a failure begins with its {@link StoreTrouble}. This
  * class is thread-safe.
  */
-final class ExplainedBlobStore implements AppendingStore, ReplicatingStore {
+final class ExplainedBlobStore implements AppendingStore, ReplicatingStore, ObjectStore {
 
   private final BlobStore store;
   private final Troubles troubles;
@@ -67,6 +67,26 @@ final class ExplainedBlobStore implements AppendingStore, ReplicatingStore {
   @Override
   public BlobOutput create(String path) throws IOException {
     return new Output(ask(() -> store.create(path)));
+  }
+
+  @Override
+  public boolean isFlat() {
+    return ObjectStore.isFlat(store);
+  }
+
+  @Override
+  public BlobOutput createUnique(String path) throws IOException {
+    return new Output(ask(() -> ObjectStore.createUnique(store, path)));
+  }
+
+  @Override
+  public void deleteAll(List<String> paths) throws IOException {
+    boolean unused =
+        deleted(
+            () -> {
+              ObjectStore.deleteAll(store, paths);
+              return true;
+            });
   }
 
   @Override

@@ -18,6 +18,11 @@ interface FileWriting {
    */
   FSDataOutputStream create(Path file) throws IOException;
 
+  /** Works like {@link #create}, without any request that only looks for the file. */
+  default FSDataOutputStream createUnique(Path file) throws IOException {
+    return create(file);
+  }
+
   /**
    * Gives a file its final name, unless that name is taken. This works like {@link
    * BlobStore#publish}, but throws Hadoop's exception types.

@@ -40,7 +40,7 @@ import org.apache.hadoop.util.functional.FutureIO;
  * <p>When a NameNode dies, all writes in progress fail. The callers then have to write those files
  * again under new paths.
  */
-final class HadoopBlobStore implements AppendingStore, ReplicatingStore {
+final class HadoopBlobStore implements AppendingStore, ReplicatingStore, ObjectStore {
 
   /**
    * The size of an HDFS packet. This is four times Hadoop's default, so that fewer packets are
@@ -77,6 +77,7 @@ final class HadoopBlobStore implements AppendingStore, ReplicatingStore {
           Map.entry("fs.s3a.fast.upload.buffer", "disk"),
           Map.entry("fs.s3a.multipart.size", "32M"),
           Map.entry("fs.s3a.performance.flags", "create,delete,mkdir"),
+          Map.entry("fs.s3a.bulk.delete.page.size", "1000"),
           Map.entry("fs.s3a.input.stream.type", "classic"),
           Map.entry("fs.s3a.connection.timeout", "15s"),
           Map.entry("fs.s3a.connection.establish.timeout", "15s"),
@@ -184,9 +185,18 @@ final class HadoopBlobStore implements AppendingStore, ReplicatingStore {
 
   @Override
   public BlobOutput create(String path) throws IOException {
+    return create(path, false);
+  }
+
+  @Override
+  public BlobOutput createUnique(String path) throws IOException {
+    return create(path, true);
+  }
+
+  private BlobOutput create(String path, boolean unique) throws IOException {
     Path file = resolve(path);
     try {
-      FSDataOutputStream out = writing.create(file);
+      FSDataOutputStream out = unique ? writing.createUnique(file) : writing.create(file);
       try {
         HadoopClient.Location at = client.locate(file);
         return new HadoopOutput(at.files(), at.path(), out, watch.watch(file, out));
@@ -309,6 +319,20 @@ final class HadoopBlobStore implements AppendingStore, ReplicatingStore {
     return writing instanceof ConditionalObjects objects
         ? objects.delete(resolve(path))
         : fileSystem.delete(resolve(path), false);
+  }
+
+  @Override
+  public boolean isFlat() {
+    return writing instanceof ConditionalObjects;
+  }
+
+  @Override
+  public void deleteAll(List<String> paths) throws IOException {
+    if (writing instanceof ConditionalObjects objects) {
+      objects.deleteAll(root, paths.stream().map(this::resolve).toList());
+    } else {
+      ObjectStore.deleteAll(this, paths);
+    }
   }
 
   @Override

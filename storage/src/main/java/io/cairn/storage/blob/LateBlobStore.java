@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * throws an exception if opening still fails. A process can therefore start before the store's host
  * name resolves or its Kerberos login works. This class is thread-safe.
  */
-final class LateBlobStore implements AppendingStore, ReplicatingStore {
+final class LateBlobStore implements AppendingStore, ReplicatingStore, ObjectStore {
 
   /** Tries to open the real store. */
   interface Opening {
@@ -45,6 +45,22 @@ final class LateBlobStore implements AppendingStore, ReplicatingStore {
   @Override
   public BlobOutput create(String path) throws IOException {
     return opened().create(path);
+  }
+
+  @Override
+  public boolean isFlat() {
+    BlobStore store = opened;
+    return store != null && ObjectStore.isFlat(store);
+  }
+
+  @Override
+  public BlobOutput createUnique(String path) throws IOException {
+    return ObjectStore.createUnique(opened(), path);
+  }
+
+  @Override
+  public void deleteAll(List<String> paths) throws IOException {
+    ObjectStore.deleteAll(opened(), paths);
   }
 
   @Override

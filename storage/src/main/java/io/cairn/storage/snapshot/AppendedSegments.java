@@ -87,7 +87,8 @@ final class AppendedSegments {
    * Waits for the attempt's segment, and returns it for the group whose first request is given. The
    * result is null if the store cannot append.
    */
-  @Nullable SegmentTarget begin(UploadRequest first, SegmentOutput.Gate gate) throws IOException {
+  @Nullable SegmentTarget begin(SegmentKey key, UploadRequest first, SegmentOutput.Gate gate)
+      throws IOException {
     if (!AppendingStore.mayAppend(store)) {
       return null;
     }
@@ -98,12 +99,12 @@ final class AppendedSegments {
     SegmentTarget turn = null;
     try {
       Segment segment = slot.segment;
-      if (segment != null && !segment.takes(first)) {
+      if (segment != null && !segment.takes(key, first)) {
         end(slot, true);
         segment = null;
       }
       if (segment == null && !slot.refused) {
-        segment = create(first.segmentKey());
+        segment = create(key);
         slot.segment = segment;
         slot.refused = segment == null;
         slot.usedNanos = nanoClock.getAsLong();
@@ -241,10 +242,11 @@ final class AppendedSegments {
      * A segment ends between two checkpoints, so that the next base of every task names its
      * successor.
      */
-    boolean takes(UploadRequest request) {
+    boolean takes(SegmentKey key, UploadRequest request) {
       StoredSnapshot base = request.base();
       List<String> ofBase = base == null ? List.of() : base.segments();
       if (lost.contains(blobPath)
+          || key.storesAcks() != out.path().contains(AckRecord.MARK)
           || !AppendRule.allows(out.path(), checkpointId, request.checkpointId(), ofBase)) {
         return false;
       }
@@ -320,6 +322,11 @@ final class AppendedSegments {
     @Override
     public SegmentFormat.Entry appendIndex(byte[] content) throws IOException {
       return segment.out.append(SegmentFormat.Kind.INDEX, content, content.length);
+    }
+
+    @Override
+    public void appendAcks(byte[] content) throws IOException {
+      var unused = segment.out.append(SegmentFormat.Kind.ACKS, content, content.length);
     }
 
     @Override

@@ -15,20 +15,26 @@ final class InlineSnapshots {
 
   private InlineSnapshots() {}
 
+  /** Returns whether a snapshot is small enough. */
+  static boolean fits(LocalSnapshot local) {
+    if (local.files().size() != 1) {
+      return false;
+    }
+    SnapshotFile file = local.files().get(0);
+    return file.name().equals(LocalSnapshot.TASK_STATE_FILE)
+        && file.length() > 0
+        && file.length() <= StoredSnapshot.MAX_INLINE_BYTES;
+  }
+
   /**
    * Returns a handle that contains the whole snapshot, or null if the snapshot must be uploaded.
    */
   static @Nullable StoredSnapshot tryInline(UploadRequest request) throws IOException {
     LocalSnapshot local = request.local();
-    if (local.files().size() != 1) {
+    if (!fits(local)) {
       return null;
     }
     SnapshotFile file = local.files().get(0);
-    if (!file.name().equals(LocalSnapshot.TASK_STATE_FILE)
-        || file.length() == 0
-        || file.length() > StoredSnapshot.MAX_INLINE_BYTES) {
-      return null;
-    }
     Path path = local.directory().resolve(file.name());
     byte[] content;
     try (InputStream in = local.open(file)) {

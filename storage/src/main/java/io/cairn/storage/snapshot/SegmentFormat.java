@@ -23,6 +23,9 @@ package io.cairn.storage.snapshot;
  * <p>An {@linkplain AppendedSegments open segment} begins with "CRNSEG02". It also has entries of
  * kind 2, which are padding. It has no footer and no trailer while it is written, or if its writer
  * has failed. Its last entry may then be cut off.
+ *
+ * <p>In a segment whose name says so, each group of snapshots ends with an entry of kind 3, which
+ * is an {@link AckRecord}.
  */
 final class SegmentFormat {
 
@@ -45,7 +48,8 @@ final class SegmentFormat {
   enum Kind {
     BLOCK(0),
     INDEX(1),
-    PADDING(2);
+    PADDING(2),
+    ACKS(3);
 
     private final int code;
 
@@ -74,7 +78,10 @@ final class SegmentFormat {
    */
   record Entry(Kind kind, long offset, int length, int crc32c) {
     Entry {
-      int max = kind == Kind.INDEX ? StoredSnapshot.MAX_INDEX_BYTES : MAX_BLOCK_BYTES;
+      int max =
+          kind == Kind.INDEX || kind == Kind.ACKS
+              ? StoredSnapshot.MAX_INDEX_BYTES
+              : MAX_BLOCK_BYTES;
       if (offset < HEADER_BYTES + ENTRY_HEADER_BYTES || length < 1 || length > max) {
         throw new IllegalArgumentException(
             "invalid segment entry at offset " + offset + " of length " + length);

@@ -7,8 +7,11 @@ import java.util.UUID;
  * in the blob store. Such snapshots have the same job, checkpoint, attempt and agent. An
  * <i>attempt</i> is one run of a job between two restarts. An <i>agent</i> is a process that runs
  * tasks.
+ *
+ * @param storesAcks whether each group ends with an {@link AckRecord}
  */
-record SegmentKey(String jobRoot, long checkpointId, long attempt, String agentId) {
+record SegmentKey(
+    String jobRoot, long checkpointId, long attempt, String agentId, boolean storesAcks) {
 
   /**
    * Returns the job's number, which is part of the path of the job's directory in the blob store.
@@ -33,6 +36,7 @@ record SegmentKey(String jobRoot, long checkpointId, long attempt, String agentI
         + agentId
         + "-"
         + UUID.randomUUID()
+        + (storesAcks ? AckRecord.MARK : "")
         + mark
         + ".seg";
   }

@@ -2,8 +2,12 @@ package io.cairn.storage.snapshot;
 
 import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.BlobStore;
+import io.cairn.storage.blob.ObjectStore;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -66,7 +70,7 @@ final class SegmentSeries implements SegmentTarget {
 
   private SegmentOutput next() throws IOException {
     String path = key.newSegmentPath("");
-    BlobOutput out = store.create(blobPath(path));
+    BlobOutput out = ObjectStore.createUnique(store, blobPath(path));
     try {
       return new SegmentOutput(path, out, gate);
     } catch (IOException | RuntimeException e) {
@@ -111,6 +115,12 @@ final class SegmentSeries implements SegmentTarget {
   @Override
   public SegmentFormat.Entry appendIndex(byte[] content) throws IOException {
     return current.append(SegmentFormat.Kind.INDEX, content, content.length);
+  }
+
+  @Override
+  public void appendAcks(byte[] content) throws IOException {
+    awaitClosing();
+    var unused = current.append(SegmentFormat.Kind.ACKS, content, content.length);
   }
 
   /**
@@ -171,7 +181,10 @@ final class SegmentSeries implements SegmentTarget {
   public void remove() {
     closing.handle((done, failure) -> null).join();
     current.abort();
-    for (String path : closed.keySet()) {
+    // The last segment goes first, so that no acks outlive their data.
+    List<String> paths = new ArrayList<>(closed.keySet());
+    Collections.reverse(paths);
+    for (String path : paths) {
       try {
         store.delete(blobPath(path));
       } catch (IOException e) {

@@ -19,6 +19,11 @@ interface SegmentTarget {
   /** Writes an index into the {@link #lastSegment last segment}. */
   SegmentFormat.Entry appendIndex(byte[] content) throws IOException;
 
+  /**
+   * Writes the acks of the group after all its other entries, which are durable no later than they.
+   */
+  void appendAcks(byte[] content) throws IOException;
+
   /** Returns the path of the segment that was written last, relative to the job's directory. */
   String lastSegment();
 

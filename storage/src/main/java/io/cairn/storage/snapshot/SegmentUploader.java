@@ -3,7 +3,12 @@ package io.cairn.storage.snapshot;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.ReplicatingStore;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -100,12 +105,39 @@ public final class SegmentUploader implements AutoCloseable {
       UploadRequest request, List<StoredSnapshot> rescaledFrom, boolean appends) {
     try {
       StoredSnapshot inline = InlineSnapshots.tryInline(request);
-      return inline != null
-          ? CompletableFuture.completedFuture(inline)
-          : queue.submit(request, rescaledFrom, appends);
+      if (inline != null) {
+        return CompletableFuture.completedFuture(inline);
+      }
+      UploadMember member = new UploadMember(request, rescaledFrom, appends, null);
+      queue.submit(List.of(member));
+      return member.future();
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
+  }
+
+  /**
+   * Uploads the snapshots of one checkpoint together, and stores their acks in an {@link AckRecord}
+   * after them. That takes one write, unless they are large. If all of them could be inline, one is
+   * written nevertheless, so that the checkpoint keeps the segment.
+   *
+   * @param requests the requests, by the number of their task
+   * @return a future for each task, as {@link #upload(UploadRequest)} describes it
+   */
+  public Map<Integer, CompletableFuture<StoredSnapshot>> uploadWithAcks(
+      SortedMap<Integer, UploadRequest> requests, AckRecord.Head head, boolean appends) {
+    List<UploadMember> members = new ArrayList<>();
+    Map<Integer, CompletableFuture<StoredSnapshot>> results = new TreeMap<>();
+    requests.forEach(
+        (task, request) -> {
+          UploadMember member =
+              new UploadMember(request, List.of(), appends, new UploadMember.Acked(task, head));
+          members.add(member);
+          results.put(task, member.future());
+        });
+    members.sort(Comparator.comparing(member -> InlineSnapshots.fits(member.request().local())));
+    queue.submit(members);
+    return results;
   }
 
   /** Estimates the processor time needed to upload this many bytes, based on earlier uploads. */

@@ -9,6 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
@@ -81,6 +83,7 @@ final class SegmentWriter {
           segments.remove();
           return failure;
         }
+        appendAcks(group, segments, uploads);
         segments.close();
       } catch (IOException | RuntimeException | Error e) {
         segments.remove();
@@ -114,7 +117,7 @@ final class SegmentWriter {
     UploadRequest request = first.member().request();
     SegmentTarget open =
         first.member().appends() && first.writer().totalBytes() <= AppendedSegments.MAX_APPEND_BYTES
-            ? appended.begin(request, gate)
+            ? appended.begin(group.key(), request, gate)
             : null;
     return open != null ? open : new SegmentSeries(store, group.key(), segmentBytes, gate, closers);
   }
@@ -130,18 +133,24 @@ final class SegmentWriter {
     while (!next.isEmpty()) {
       UploadMember member = next.remove();
       try {
-        Planned planned = uploads.isEmpty() ? first : plan(member);
-        long bytes = segments.position() + planned.writer().totalBytes();
-        if (bytes > SegmentUploader.MAX_GROUP_BYTES) {
-          if (!uploads.isEmpty()) {
-            next.addFirst(member);
-            putBackAll(group, next);
-            break;
+        // The first member is always written, because its segment must hold the acks of the others.
+        StoredSnapshot inline = uploads.isEmpty() ? null : inline(member);
+        if (inline != null) {
+          uploads.add(new MemberUpload(inline, null));
+        } else {
+          Planned planned = uploads.isEmpty() ? first : plan(member);
+          long bytes = segments.position() + planned.writer().totalBytes();
+          if (bytes > SegmentUploader.MAX_GROUP_BYTES) {
+            if (!uploads.isEmpty()) {
+              next.addFirst(member);
+              putBackAll(group, next);
+              break;
+            }
+            queue.stopAccepting(group);
           }
-          queue.stopAccepting(group);
+          turn.awaitRoomFor(bytes);
+          uploads.add(upload(planned, segments));
         }
-        turn.awaitRoomFor(bytes);
-        uploads.add(upload(planned, segments));
       } catch (LocalReadException e) {
         return new MemberFailure(member, e.failure());
       }
@@ -153,6 +162,33 @@ final class SegmentWriter {
     return null;
   }
 
+  private static @Nullable StoredSnapshot inline(UploadMember member) throws LocalReadException {
+    try {
+      return InlineSnapshots.tryInline(member.request());
+    } catch (IOException e) {
+      throw new LocalReadException(e);
+    }
+  }
+
+  private static void appendAcks(
+      SegmentGroup group, SegmentTarget segments, List<MemberUpload> uploads) throws IOException {
+    List<UploadMember> members = group.members();
+    SortedMap<Integer, StoredSnapshot> snapshots = new TreeMap<>();
+    AckRecord.Head head = null;
+    for (int i = 0; i < uploads.size(); i++) {
+      UploadMember.Acked acked = members.get(i).acked();
+      if (acked != null) {
+        snapshots.put(acked.task(), uploads.get(i).result());
+        head = acked.head();
+      }
+    }
+    if (head != null) {
+      segments.appendAcks(
+          new AckRecord(group.key().checkpointId(), head, snapshots)
+              .encode(segments.lastSegment()));
+    }
+  }
+
   private void putBackAll(SegmentGroup group, Deque<UploadMember> members) {
     while (!members.isEmpty()) {
       queue.putBack(group, members.removeLast());
@@ -160,11 +196,15 @@ final class SegmentWriter {
   }
 
   private void complete(SegmentGroup group, SegmentTarget segments, List<MemberUpload> uploads) {
+    List<SnapshotIndex> written = new ArrayList<>();
     for (MemberUpload upload : uploads) {
-      indexes.remember(group.key().jobRoot(), upload.result(), upload.index());
+      SnapshotIndex index = upload.index();
+      if (index != null) {
+        indexes.remember(group.key().jobRoot(), upload.result(), index);
+        written.add(index);
+      }
     }
-    sparse.written(
-        group.key(), segments.lengths(), uploads.stream().map(MemberUpload::index).toList());
+    sparse.written(group.key(), segments.lengths(), written);
     // COMMIT POINT: the segments are durable, so their snapshots may be referenced from now on.
     if (!group.complete(uploads.stream().map(MemberUpload::result).toList())) {
       segments.remove();
@@ -172,7 +212,8 @@ final class SegmentWriter {
     }
   }
 
-  private record MemberUpload(StoredSnapshot result, SnapshotIndex index) {}
+  /** An uploaded snapshot. An inline one has no index. */
+  private record MemberUpload(StoredSnapshot result, @Nullable SnapshotIndex index) {}
 
   private static MemberUpload upload(Planned planned, SegmentTarget segments) throws IOException {
     UploadRequest request = planned.member().request();

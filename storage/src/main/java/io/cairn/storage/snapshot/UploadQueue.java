@@ -8,7 +8,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -43,29 +42,23 @@ final class UploadQueue {
   }
 
   /**
-   * Queues a request. If the queue is closed, the returned future is cancelled.
+   * Queues requests at once, so that those with the same key share a group. If the queue is closed,
+   * they are cancelled.
    *
    * @throws RejectedExecutionException if the queue is full
    */
-  CompletableFuture<StoredSnapshot> submit(
-      UploadRequest request, List<StoredSnapshot> rescaledFrom, boolean appends) {
-    UploadMember member =
-        new UploadMember(request, List.copyOf(rescaledFrom), appends, new CompletableFuture<>());
-    boolean refused;
+  void submit(List<UploadMember> members) {
     synchronized (this) {
-      refused = closed;
       if (!closed && waiting.size() >= MAX_WAITING) {
         throw new RejectedExecutionException(MAX_WAITING + " uploads are already waiting");
       }
-      if (!refused) {
-        waiting.add(member);
+      if (!closed) {
+        waiting.addAll(members);
         notifyAll();
+        return;
       }
     }
-    if (refused) {
-      member.cancel();
-    }
-    return member.future();
+    members.forEach(UploadMember::cancel);
   }
 
   /** Returns the number of requests that are queued or being written. */

@@ -45,7 +45,7 @@ public record UploadRequest(
    * Returns the key that decides which snapshots may be uploaded into the same file as this one.
    * Such a shared file is called a segment.
    */
-  SegmentKey segmentKey() {
-    return new SegmentKey(jobRoot, checkpointId, attempt, agentId);
+  SegmentKey segmentKey(boolean storesAcks) {
+    return new SegmentKey(jobRoot, checkpointId, attempt, agentId, storesAcks);
   }
 }

@@ -120,6 +120,7 @@ public final class Agent implements AutoCloseable {
   private final SnapshotPipeline pipeline;
   private final MetricsPort metricsServer;
   private final HostServices services;
+  private final HostedJobs jobs;
   private final AgentProbes probes;
   private final AgentShutdown shutdown;
   private boolean closed;
@@ -156,7 +157,7 @@ public final class Agent implements AutoCloseable {
     services = hostServices(store, cluster, directory, reporter, meters, faults);
     pipeline = services.pipeline();
     resources.own(metrics); // The metrics are closed before the objects that their gauges read.
-    HostedJobs jobs = new HostedJobs(deploy -> AttemptHost.of(deploy, services), this::viewed);
+    jobs = new HostedJobs(deploy -> AttemptHost.of(deploy, services), this::viewed);
     AgentSessionListener listener =
         new AgentSessionListener(cluster, jobs, services, history, faults, ended::complete);
     session =
@@ -364,7 +365,7 @@ public final class Agent implements AutoCloseable {
   }
 
   private void viewed(JobView view) {
-    pipeline.view(view);
+    pipeline.view(view, jobs::tasks);
     if (view.getEnded()) {
       services.workers().execute(() -> services.loaders().ended(view.getJobId()));
     }

@@ -26,7 +26,7 @@ public final class ViewRules {
                 Set.copyOf(view.getFinishingList()))
             .complete(view.getCompletedCheckpoint());
     for (RunningCheckpoint running : view.getRunningList()) {
-      if (running.getAcksWanted()) {
+      if (running.getAcksWanted() && !running.hasBeginAfterMillis()) {
         CheckpointKind kind = running.getKind();
         boolean last = kind == CheckpointKind.CHECKPOINT_KIND_FINAL;
         boolean halts =

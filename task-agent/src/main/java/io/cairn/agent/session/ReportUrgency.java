@@ -18,8 +18,9 @@ import java.util.Map;
  * treats only the last one as urgent.
  *
  * <p>The last LOCAL still waits a moment. A small snapshot is uploaded in that time, and then one
- * entry of the Raft log holds both stages. If checkpoints are frequent, that entry also holds the
- * sinks' commits of the checkpoint before, because nothing waits for those.
+ * entry of the Raft log holds both stages. If checkpoints are frequent, little is lost without a
+ * salvage, so it waits for the acks or the next heartbeat. So do the sinks' commits of the
+ * checkpoint before, because nothing waits for those.
  */
 final class ReportUrgency {
 
@@ -70,12 +71,14 @@ final class ReportUrgency {
   }
 
   private boolean canWait(Report report) {
-    if (report instanceof Report.Commit sink) {
-      Series series = frequent.get(sink.commit().getJobId());
-      long id = sink.commit().getCheckpointId();
-      return series != null && series.first() <= id && id <= series.last();
-    }
-    return report.canWait();
+    return report instanceof Report.Commit sink
+        ? isFrequent(sink.commit().getJobId(), sink.commit().getCheckpointId())
+        : report.canWait();
+  }
+
+  private boolean isFrequent(long job, long checkpoint) {
+    Series series = frequent.get(job);
+    return series != null && series.first() <= checkpoint && checkpoint <= series.last();
   }
 
   /** Counts new reports, and returns whether any of them must be sent at once. */
@@ -94,7 +97,7 @@ final class ReportUrgency {
     boolean waits = stage.kind() == Report.Stage.Kind.LOCAL;
     if (!waits) {
       ticksLeft = 0;
-    } else if (ticksLeft == 0) {
+    } else if (ticksLeft == 0 && !isFrequent(stage.jobId(), stage.checkpointId())) {
       ticksLeft = LOCAL_TICKS;
     }
     return !waits;

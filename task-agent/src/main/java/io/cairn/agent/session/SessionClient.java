@@ -49,6 +49,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
   private final LeaderSearch search;
   private final ReportOutbox outbox = new ReportOutbox();
   private final ReportUrgency urgency;
+  private final ReservedStarts starts;
   private final LeaderSilence silence = new LeaderSilence(TICK_MILLIS);
 
   /** The term of the last leader whose session timed out. */
@@ -92,6 +93,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
     this.nanoClock = nanoClock;
     this.listener = listener;
     this.urgency = new ReportUrgency(listener);
+    this.starts = new ReservedStarts(thread, nanoClock, listener::view);
     this.search = new LeaderSearch(settings.coordinators(), settings.remembered());
     this.attempts = new ConnectionAttempts(search, dialer, thread, this::now);
   }
@@ -314,7 +316,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
       case VIEW -> {
         outbox.drop(message.getView());
         urgency.view(message.getView());
-        listener.view(message.getView());
+        starts.view(message.getView());
         continueSending();
       }
       case CONFIRMED -> {

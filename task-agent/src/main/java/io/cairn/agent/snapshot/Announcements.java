@@ -21,7 +21,9 @@ final class Announcements {
     Map<Long, Long> before = jobs.getOrDefault(view.getJobId(), Map.of());
     Map<Long, Long> running = new HashMap<>();
     for (RunningCheckpoint one : view.getRunningList()) {
-      running.put(one.getCheckpointId(), before.getOrDefault(one.getCheckpointId(), nowNanos));
+      if (!one.hasBeginAfterMillis()) {
+        running.put(one.getCheckpointId(), before.getOrDefault(one.getCheckpointId(), nowNanos));
+      }
     }
     jobs.put(view.getJobId(), running);
   }

@@ -2,13 +2,13 @@ package io.cairn.agent.snapshot;
 
 import io.cairn.agent.Thrown;
 import io.cairn.agent.runtime.TaskSnapshot;
+import io.cairn.agent.uploads.AckGroups;
 import io.cairn.agent.uploads.JobAttempts;
 import io.cairn.agent.uploads.JobUploads;
 import io.cairn.agent.uploads.SnapshotId;
 import io.cairn.api.SinceLevel;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.protocol.v1.CheckpointComplete;
-import io.cairn.protocol.v1.CheckpointKind;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.KeptSnapshots;
 import io.cairn.protocol.v1.RunningCheckpoint;
@@ -19,7 +19,6 @@ import io.cairn.storage.blob.StoreTrouble;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.snapshot.SegmentUploader;
 import io.cairn.storage.snapshot.StoredSnapshot;
-import io.cairn.storage.snapshot.UploadRequest;
 import io.cairn.storage.state.PendingSnapshot;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -63,7 +63,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SnapshotPipeline {
 
-  private final String agentId;
+  private final UploadRequests requests;
   private final LocalSnapshots local;
   private final SegmentUploader uploader;
   private final SnapshotReports reports;
@@ -76,6 +76,7 @@ public final class SnapshotPipeline {
   private final JobUploads.Actions<Reusable> actions = new Carrier();
 
   private final Map<SnapshotId, Upload> uploads = new LinkedHashMap<>();
+  private final AckGroups<UploadRequests.Due> groups = new AckGroups<>(this::uploadWithAcks);
 
   /**
    * The number of snapshots that are getting their receipts and are not yet in {@link #uploads}.
@@ -95,7 +96,7 @@ public final class SnapshotPipeline {
       SnapshotReports reports,
       Executor agentThread,
       Executor workers) {
-    this.agentId = agentId;
+    this.requests = new UploadRequests(agentId, uploader);
     this.local = local;
     this.uploader = uploader;
     this.reports = reports;
@@ -206,11 +207,14 @@ public final class SnapshotPipeline {
   /**
    * Applies a job's new view. It starts the uploads whose base is now known, and cancels the
    * uploads of checkpoints that have ended.
+   *
+   * @param tasks counts the tasks that run here after this view
    */
-  public void view(JobView view) {
+  public void view(JobView view, AckGroups.Tasks tasks) {
     long jobId = view.getJobId();
     if (view.getEnded()) {
       dropJob(jobId);
+      groups.view(view, tasks);
       return;
     }
     JobView before = viewOf(jobId);
@@ -220,6 +224,7 @@ public final class SnapshotPipeline {
     announcements.view(view, System.nanoTime());
     uploader.cancelAttempts(JobPaths.root(jobId), JobAttempts.oldest(view) - 1);
     job(jobId).view(view, actions);
+    groups.view(view, tasks);
     delete(job(jobId), local.ofJob(jobId));
   }
 
@@ -315,6 +320,7 @@ public final class SnapshotPipeline {
 
     @Override
     public void cancel(SnapshotId id) {
+      groups.cancel(id);
       Upload upload = uploads.remove(id);
       if (upload != null && upload.begun) {
         uploader.cancel(upload.root, id.checkpointId());
@@ -335,6 +341,7 @@ public final class SnapshotPipeline {
                 () -> {
                   if (isUploading(id)) {
                     Upload upload = new Upload(snapshot, "task " + id.task());
+                    upload.isInherited = true;
                     uploads.put(id, upload);
                     begin(id, upload, checkpoint, base);
                   }
@@ -370,42 +377,35 @@ public final class SnapshotPipeline {
         });
   }
 
-  /**
-   * Returns false for a savepoint, which is never a base, and for a checkpoint from which the tasks
-   * restart, which discards their running compactions.
-   */
-  private static boolean isContinued(RunningCheckpoint running) {
-    return running.getSavepoint().isEmpty()
-        && running.getKind() != CheckpointKind.CHECKPOINT_KIND_RELOCATION
-        && running.getKind() != CheckpointKind.CHECKPOINT_KIND_RESCALE
-        && running.getKind() != CheckpointKind.CHECKPOINT_KIND_UPGRADE;
+  private void upload(SnapshotId id, Upload upload, RunningCheckpoint running, Reusable base) {
+    var due = new UploadRequests.Due(upload, running, base);
+    if (running.getStoresAcks()
+        && !upload.isInherited
+        && (id.task() > 0 || !running.getMetadataTemplate().isEmpty())) {
+      groups.add(id, due);
+    } else {
+      await(id, upload, requests.alone(id, due));
+    }
   }
 
-  private void upload(SnapshotId id, Upload upload, RunningCheckpoint running, Reusable base) {
+  private void uploadWithAcks(Map<SnapshotId, UploadRequests.Due> group) {
+    var results = requests.withAcks(group);
+    group.forEach(
+        (id, due) -> await(id, due.upload(), Objects.requireNonNull(results.get(id.task()))));
+  }
+
+  private void await(SnapshotId id, Upload upload, CompletableFuture<StoredSnapshot> result) {
     long begun = System.nanoTime();
-    LocalSnapshot files = upload.snapshot.local();
-    UploadRequest request =
-        new UploadRequest(
-            upload.root,
-            id.checkpointId(),
-            id.attempt(),
-            agentId,
-            upload.taskName,
-            isContinued(running) ? files : files.withoutFilesAhead(),
-            base.own(),
-            upload);
     var unused =
-        uploader
-            .upload(request, base.rescaledFrom(), running.getAppends())
-            .whenCompleteAsync(
-                (stored, failure) -> {
-                  if (failure != null) {
-                    agentThread.execute(() -> failed(id, true, failure));
-                  } else {
-                    finishOrFail(id, upload, stored, Duration.ofNanos(System.nanoTime() - begun));
-                  }
-                },
-                workers);
+        result.whenCompleteAsync(
+            (stored, failure) -> {
+              if (failure != null) {
+                agentThread.execute(() -> failed(id, true, failure));
+              } else {
+                finishOrFail(id, upload, stored, Duration.ofNanos(System.nanoTime() - begun));
+              }
+            },
+            workers);
   }
 
   /**
@@ -447,6 +447,7 @@ public final class SnapshotPipeline {
         .setLocalMillis(upload.snapshot.localMillis())
         .setUploadMillis(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - upload.takenNanos))
         .setHeldMillis(level >= SinceLevel.CRITICAL_PATHS ? upload.snapshot.heldMillis() : 0)
+        .setStoredAcks(upload.storesAck ? 1 : 0)
         .setUploadedBytes(stored.uploadedBytes())
         .setCostMicros(upload.snapshot.cost().micros(uploader.nanosFor(stored.uploadedBytes())))
         .setUnderReplicatedFiles(counts ? uploader.underReplicated(upload.root, stored) : 0)

@@ -27,6 +27,12 @@ final class Upload implements UploadListener {
 
   boolean begun;
 
+  /** Whether an earlier process has taken the snapshot. Nobody knows which others belong to it. */
+  boolean isInherited;
+
+  /** Whether its segment holds its ack. */
+  boolean storesAck;
+
   /** How long the upload has taken, once it has ended. */
   Duration took = Duration.ZERO;
 

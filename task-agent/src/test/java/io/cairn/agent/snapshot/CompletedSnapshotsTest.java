@@ -71,9 +71,9 @@ final class CompletedSnapshotsTest {
           new SnapshotPipeline("a1", local, uploader, reports, Runnable::run, workers::add);
       JobView running = JobView.newBuilder().setJobId(JOB).setAttempt(1).build();
       JobView completed = running.toBuilder().setCompletedCheckpoint(3).build();
-      assertEquals(Set.of(), syncedBy(() -> pipeline.view(running)));
-      assertEquals(all, syncedBy(() -> pipeline.view(completed)));
-      assertEquals(Set.of(), syncedBy(() -> pipeline.view(completed)));
+      assertEquals(Set.of(), syncedBy(() -> pipeline.view(running, (job, attempt) -> 1)));
+      assertEquals(all, syncedBy(() -> pipeline.view(completed, (job, attempt) -> 1)));
+      assertEquals(Set.of(), syncedBy(() -> pipeline.view(completed, (job, attempt) -> 1)));
     }
   }
 

@@ -109,7 +109,8 @@ class PipelineUploadsTest implements SnapshotReports {
             .setAttempt(1)
             .setCompletedCheckpoint(checkpoint.getBaseCheckpoint())
             .addRunning(checkpoint)
-            .build());
+            .build(),
+        (job, attempt) -> 1);
     pipeline.taken(id, "count/" + task, new TaskSnapshot(id.checkpointId(), snapshot, 0, 0, 0));
     while (acks.isEmpty()) {
       Runnable next = work.poll(60, TimeUnit.SECONDS);

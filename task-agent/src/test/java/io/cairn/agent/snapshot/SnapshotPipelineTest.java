@@ -47,8 +47,8 @@ class SnapshotPipelineTest {
       SnapshotPipeline pipeline =
           new SnapshotPipeline(
               "a1", local, uploader, new Acks(acked), Runnable::run, Runnable::run);
-      pipeline.view(running(1, 2));
-      pipeline.view(running(1));
+      pipeline.view(running(1, 2), (job, attempt) -> 1);
+      pipeline.view(running(1), (job, attempt) -> 1);
       pipeline.taken(id(2), "count/0", snapshot(local, 2));
       assertEquals(List.of(), local.ofJob(JOB), "checkpoint 2 is over");
       // Its barrier arrived before the view that announces it.
@@ -89,8 +89,8 @@ class SnapshotPipelineTest {
       Acks reports = new Acks(ConcurrentHashMap.newKeySet(), acks, ConcurrentHashMap.newKeySet());
       SnapshotPipeline pipeline =
           new SnapshotPipeline("a1", local, uploader, reports, Runnable::run, Runnable::run);
-      pipeline.view(running(1, 2).toBuilder().setSettledCheckpoint(0).build());
-      pipeline.view(running(1, 2));
+      pipeline.view(running(1, 2).toBuilder().setSettledCheckpoint(0).build(), (job, attempt) -> 1);
+      pipeline.view(running(1, 2), (job, attempt) -> 1);
       long until = System.nanoTime() + Duration.ofSeconds(30).toNanos();
       while (acks.size() < 2 && System.nanoTime() - until < 0) {
         Thread.onSpinWait();
@@ -118,7 +118,7 @@ class SnapshotPipelineTest {
       Acks reports = new Acks(ConcurrentHashMap.newKeySet());
       SnapshotPipeline pipeline =
           new SnapshotPipeline("a1", local, uploader, reports, Runnable::run, Runnable::run);
-      pipeline.view(running(1).toBuilder().setAttempt(2).build());
+      pipeline.view(running(1).toBuilder().setAttempt(2).build(), (job, attempt) -> 1);
       assertEquals(Set.of(), reports.resumed());
       assertEquals(List.of(), local.ofJob(JOB), "nobody can restore it");
     }
@@ -132,12 +132,12 @@ class SnapshotPipelineTest {
       Acks reports = new Acks(ConcurrentHashMap.newKeySet());
       SnapshotPipeline pipeline =
           new SnapshotPipeline("a1", local, uploader, reports, Runnable::run, Runnable::run);
-      pipeline.view(running(1));
+      pipeline.view(running(1), (job, attempt) -> 1);
       pipeline.taken(id(2), "count/0", snapshot(local, 2));
       pipeline.stopped(JOB);
       assertEquals(List.of(id(2)), local.ofJob(JOB), "a job that goes on may still need it");
 
-      pipeline.view(JobView.newBuilder().setJobId(JOB).setEnded(true).build());
+      pipeline.view(JobView.newBuilder().setJobId(JOB).setEnded(true).build(), (job, attempt) -> 1);
       pipeline.taken(id(3), "count/0", snapshot(local, 3));
       pipeline.stopped(JOB);
 

@@ -59,7 +59,10 @@ public record StoredCheckpoint(String jobRoot, String directory, StoredMetadata 
   public static StoredCheckpoint read(StoreReader reader, String jobRoot, String directory)
       throws IOException {
     FoundCheckpoint found = find(reader, directory);
-    if (found == null || !found.completed()) {
+    // The store shows the completion of a frequent checkpoint only with the acks of the next one.
+    if (found == null
+        || (!found.completed()
+            && reader.status(directory) != StoreReader.Status.PENDING_WITHOUT_FILE)) {
       boolean pending = reader.status(directory) != StoreReader.Status.ABSENT;
       throw corrupt(
           directory, pending ? "is missing: the checkpoint was not published" : "is missing");

@@ -60,7 +60,7 @@ final class StoredPlaces {
   private static CheckpointPlace named(StoreReader reader, CheckpointPlace place)
       throws IOException {
     if (reader.store().exists(place.directory())
-        || reader.status(place.directory()) == StoreReader.Status.COMPLETED) {
+        || reader.status(place.directory()) != StoreReader.Status.ABSENT) {
       return place;
     }
     Matcher typed = IN_JOB.matcher(place.directory());

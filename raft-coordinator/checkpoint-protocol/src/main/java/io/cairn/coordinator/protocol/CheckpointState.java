@@ -52,10 +52,18 @@ public record CheckpointState(
     @Nullable SavepointInfo savepoint,
     String salvage)
     implements HashedWithTexts {
-  /** The caller's own data about a checkpoint, which the protocol only carries along. */
+  /** The caller's own data about a checkpoint. The protocol reads only {@link #storesAcks}. */
   public interface Context {
     /** Hashes the checkpoint with this data. The caller does that, because it stores the hash. */
     long hash(CheckpointState checkpoint, boolean withTexts);
+
+    /**
+     * Returns whether the agents write their acks into their segments before they send them. The
+     * store may then have the whole checkpoint while the log has none of its acks.
+     */
+    default boolean storesAcks() {
+      return false;
+    }
   }
 
   /** Returns why the checkpoint was aborted, or null if it was not. */
@@ -101,6 +109,18 @@ public record CheckpointState(
   /** Returns whether the checkpoint was ever completed. */
   public boolean wasCompleted() {
     return metadata.length() > 0;
+  }
+
+  /**
+   * Returns whether it has completed from the acks in its segments. It may have got a file since.
+   */
+  public boolean completedInSegments() {
+    return metadata.equals(MetadataStamp.IN_SEGMENTS);
+  }
+
+  /** Returns whether a reader of the store may find all of this checkpoint, now or later. */
+  public boolean mayBeWholeInStore() {
+    return acks() == taskCount || context.storesAcks();
   }
 
   /** Returns whether a file of this checkpoint had fewer replicas than the store should keep. */

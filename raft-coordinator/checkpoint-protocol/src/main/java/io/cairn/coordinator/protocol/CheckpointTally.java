@@ -10,8 +10,8 @@ import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
  *     their agent's disk
  * @param acks the number of tasks that have acknowledged
  * @param stateBytes the total state size in the acks
- * @param stats the combined metrics of the acks; only {@code uploadedBytes} and {@code
- *     underReplicatedFiles} are part of the replicated state's hash
+ * @param stats the combined metrics of the acks; only {@code uploadedBytes} and the counts are part
+ *     of the replicated state's hash
  */
 public record CheckpointTally(
     int reported, int local, int acks, long stateBytes, SnapshotStats stats) {

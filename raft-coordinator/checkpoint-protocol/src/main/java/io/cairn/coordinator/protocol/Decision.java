@@ -12,7 +12,9 @@ import java.util.function.Predicate;
 public sealed interface Decision extends Command {
   /**
    * The leader has stored the metadata of a COMMITTING checkpoint. Any leader may say so, also a
-   * former one, because all of them write the same bytes.
+   * former one, because all of them write the same bytes. With the stamp {@link
+   * MetadataStamp#IN_SEGMENTS}, the agents have stored all acks instead, and the next id is
+   * reserved.
    *
    * @param lacksReplicas whether the store has fewer replicas of the metadata than it should
    * @param note the caller's explanation for the older checkpoints, which are aborted
@@ -30,7 +32,8 @@ public sealed interface Decision extends Command {
       if (open == null || open.status() != CheckpointStatus.COMMITTING) {
         return StepResult.refused(state, Reason.WRONG_STATUS, id);
       }
-      if (metadata.length() <= 0) {
+      if (metadata.length() <= 0
+          || (metadata.equals(MetadataStamp.IN_SEGMENTS) && !open.context().storesAcks())) {
         return StepResult.refused(state, Reason.EMPTY_METADATA, id);
       }
       if (state.files().lacks(open.segments())) {
@@ -64,11 +67,13 @@ public sealed interface Decision extends Command {
     }
   }
 
-  /** Aborts some of the unfinished checkpoints, oldest first. There need not be any. */
+  /**
+   * Aborts some of the unfinished and reserved checkpoints, oldest first. There need not be any.
+   */
   record AbortAll(Which which, AbortCause cause) implements Decision {
     @Override
     public StepResult step(JobCheckpoints state, long nowMillis) {
-      Draft draft = new Draft(state, nowMillis);
+      Draft draft = new Draft(Taking.Begin.ifReserved(state, nowMillis), nowMillis);
       draft.abortAll(which, cause);
       return draft.done();
     }
@@ -109,8 +114,9 @@ public sealed interface Decision extends Command {
       if (!state.newestCompleted().equals(expected)) {
         return StepResult.refused(state, Reason.OUTDATED, state.newestCompleted());
       }
-      for (CheckpointState open : state.unfinished()) {
-        if (open.status() == CheckpointStatus.COMMITTING && open.kind().isProgress()) {
+      // A checkpoint that may be whole in the store must be aborted and marked before this command.
+      for (CheckpointState open : Taking.Begin.ifReserved(state, nowMillis).unfinished()) {
+        if (open.mayBeWholeInStore() && open.kind().isProgress()) {
           return StepResult.refused(state, Reason.COMMITTING, open.id());
         }
       }

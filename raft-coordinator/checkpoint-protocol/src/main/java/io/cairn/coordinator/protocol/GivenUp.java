@@ -8,7 +8,7 @@ import java.util.TreeMap;
 
 /**
  * Checkpoint ids that must never be restored, although the store may have their metadata, or may
- * still get it from a former leader.
+ * still get it from a former leader or from an agent.
  *
  * @param first the lowest of the ids
  * @param last the highest of them
@@ -25,7 +25,7 @@ public record GivenUp(CheckpointId first, CheckpointId last) {
     for (CheckpointState one : state.live().tailMap(alive, false).values()) {
       if (!one.status().hasEnded()) {
         alive = one.id();
-      } else if (one.acks() == one.taskCount()) {
+      } else if (one.mayBeWholeInStore()) {
         ranges.put(alive, new GivenUp(alive.next(), one.id()));
       }
     }
@@ -39,7 +39,7 @@ public record GivenUp(CheckpointId first, CheckpointId last) {
   public static Optional<GivenUp> byNextAttempt(JobCheckpoints state) {
     CheckpointId point = state.newestCompleted();
     return state.live().tailMap(point, false).values().stream()
-        .filter(one -> one.acks() == one.taskCount() && !one.status().isUnfinished())
+        .filter(one -> one.mayBeWholeInStore() && !one.status().isUnfinished())
         .map(CheckpointState::id)
         .max(CheckpointId::compareTo)
         .map(newest -> new GivenUp(point.next(), newest));

@@ -63,6 +63,16 @@ public record JobCheckpoints(
     return checkpoint != null && checkpoint.status() == CheckpointStatus.COMPLETED;
   }
 
+  /**
+   * Returns the id that is <em>reserved</em> for the next checkpoint, or NONE. The agents may take
+   * that checkpoint before the log has a request for it. It is PERIODIC, stores its acks, and
+   * continues the last one, which has completed from its segments.
+   */
+  public CheckpointId reserved() {
+    CheckpointState last = get(lastId);
+    return last != null && last.completedInSegments() ? lastId.next() : CheckpointId.NONE;
+  }
+
   /** Returns whether an unfinished checkpoint or its base has missing files. */
   public boolean isDoomed(CheckpointState open) {
     CheckpointState base = get(open.base());

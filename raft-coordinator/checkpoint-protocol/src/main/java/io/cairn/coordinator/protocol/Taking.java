@@ -27,7 +27,11 @@ public sealed interface Taking extends Command {
       CheckpointState.Context context)
       implements Taking {
     @Override
-    public StepResult step(JobCheckpoints state, long nowMillis) {
+    public StepResult step(JobCheckpoints before, long nowMillis) {
+      return add(Begin.ifReserved(before, nowMillis), nowMillis);
+    }
+
+    private StepResult add(JobCheckpoints state, long nowMillis) {
       CheckpointId id = state.lastId().next();
       CheckpointState requested = CheckpointState.requested(id, this, base(state), nowMillis);
       return StepResult.to(state.withLastId(id).with(requested));
@@ -42,6 +46,47 @@ public sealed interface Taking extends Command {
       boolean unfit =
           wanted != null && (wanted.kind().isSavepoint() || state.files().lacks(wanted.segments()));
       return kind.isSavepoint() || unfit ? CheckpointId.NONE : buildsOn;
+    }
+  }
+
+  /**
+   * Begins the {@linkplain JobCheckpoints#reserved reserved} checkpoint, which the agents may have
+   * taken already. A command that needs the next id, or that aborts all checkpoints, does this
+   * first.
+   *
+   * @param requestedMillis the caller's clock when the checkpoint was due
+   * @param context data that says that the checkpoint stores its acks
+   */
+  record Begin(
+      CheckpointId id, long requestedMillis, long wallMillis, CheckpointState.Context context)
+      implements Taking {
+    @Override
+    public StepResult step(JobCheckpoints state, long nowMillis) {
+      if (id.isNone() || !id.equals(state.reserved())) {
+        return StepResult.refused(state, Reason.WRONG_STATUS, id);
+      }
+      CheckpointState last = state.existing(state.lastId());
+      return new Request(
+              CheckpointKind.PERIODIC,
+              last.attempt(),
+              last.taskCount(),
+              last.id(),
+              wallMillis,
+              null,
+              context)
+          .add(state, requestedMillis);
+    }
+
+    /** Returns the state in which the reserved checkpoint, if any, has begun now. */
+    static JobCheckpoints ifReserved(JobCheckpoints state, long nowMillis) {
+      if (state.reserved().isNone()) {
+        return state;
+      }
+      CheckpointState last = state.existing(state.lastId());
+      long wallMillis = last.requestedWallMillis() + nowMillis - last.requestedElapsedMillis();
+      return new Begin(state.reserved(), nowMillis, wallMillis, last.context())
+          .step(state, nowMillis)
+          .next();
     }
   }
 

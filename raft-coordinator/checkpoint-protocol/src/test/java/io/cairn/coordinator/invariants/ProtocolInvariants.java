@@ -62,6 +62,11 @@ public final class ProtocolInvariants {
 
   /** Checks that nothing which an earlier attempt has begun can still become the restore point. */
   public static void checkAttempt(JobCheckpoints state, Attempt newest) {
+    unless(
+        state.reserved().isNone() || state.existing(state.lastId()).attempt().equals(newest),
+        "invariant 8: checkpoint %s is still reserved in attempt %s",
+        state.reserved(),
+        newest);
     for (CheckpointState open : state.unfinished()) {
       boolean harmless = open.kind() == CheckpointKind.SAVEPOINT && open.status() == COMMITTING;
       unless(
@@ -83,7 +88,8 @@ public final class ProtocolInvariants {
             "invariant 1: the id %s is used again",
             now.id());
         unless(
-            now.status() == REQUESTING,
+            now.status() == REQUESTING
+                || (now.status() == ABORTED && now.id().equals(before.reserved())),
             "invariant 1: checkpoint %s begins as %s",
             now.id(),
             now.status());

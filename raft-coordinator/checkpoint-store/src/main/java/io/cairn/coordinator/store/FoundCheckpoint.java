@@ -9,7 +9,7 @@ import java.util.TreeSet;
 /**
  * A checkpoint or savepoint that a {@link StoreReader} has read.
  *
- * @param directory its directory below the store's root. If it is only in a journal, that directory
+ * @param directory its directory below the store's root. If it has no metadata file, that directory
  *     does not exist
  * @param stamp the length and checksum of its metadata
  * @param completed whether the store shows that it has completed. If not, it still may have

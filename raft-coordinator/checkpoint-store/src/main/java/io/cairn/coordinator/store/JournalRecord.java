@@ -1,6 +1,5 @@
 package io.cairn.coordinator.store;
 
-import io.cairn.coordinator.protocol.JobCheckpoints;
 import io.cairn.encoding.format.NewerFormat;
 import io.cairn.storage.blob.OpenFile;
 import java.io.IOException;
@@ -10,48 +9,30 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * What a leader knew of a job's checkpoints when it appended to its {@link JobJournal}, or the sum
- * of many such records. Only facts that never change again are recorded: a checkpoint has this
- * metadata, has completed, or has ended. Records can therefore be added up in any order, and a late
- * one from a former leader cannot bring a checkpoint back. This class is immutable.
+ * What a leader knew of a job's checkpoints when it appended to its {@linkplain Journals journal},
+ * or the sum of many such records. Only facts that never change again are recorded: a checkpoint
+ * has this metadata, has completed, or has ended. Records can therefore be added up in any order,
+ * and a late one from a former leader cannot bring a checkpoint back. This class is immutable.
  *
  * @param last the highest id that had been given out. Each id up to it that is not in {@code alive}
  *     has ended.
  * @param alive the checkpoints that were unfinished or retained, without savepoints
  */
-public record JournalRecord(long last, SortedMap<Long, Entry> alive) {
+record JournalRecord(long last, SortedMap<Long, Entry> alive) {
   static final JournalRecord EMPTY = new JournalRecord(0, new TreeMap<>());
 
   private static final String MAGIC = "CRNJRNL1";
   private static final int HEADER_BYTES = MAGIC.length() + 2 * Integer.BYTES;
-  private static final byte[] NONE = {};
 
   /** One checkpoint. Its metadata is empty unless this record has it. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  public record Entry(boolean completed, byte[] metadata) {
+  record Entry(boolean completed, byte[] metadata) {
     boolean hasMetadata() {
       return metadata.length > 0;
     }
-  }
-
-  /** Returns the facts of a job, without any metadata. */
-  public static JournalRecord of(JobCheckpoints job) {
-    SortedMap<Long, Entry> alive = new TreeMap<>();
-    Stream.concat(job.completed().stream(), job.unfinished().stream())
-        .filter(one -> one.savepoint() == null)
-        .forEach(one -> alive.put(one.id().value(), new Entry(one.wasCompleted(), NONE)));
-    return new JournalRecord(job.lastId().value(), alive);
-  }
-
-  /** Adds the metadata of a checkpoint that is alive. */
-  public JournalRecord with(long id, byte[] metadata) {
-    SortedMap<Long, Entry> more = new TreeMap<>(alive);
-    more.computeIfPresent(id, (same, entry) -> new Entry(entry.completed(), metadata));
-    return new JournalRecord(last, more);
   }
 
   JournalRecord plus(JournalRecord other) {
@@ -71,25 +52,6 @@ public record JournalRecord(long last, SortedMap<Long, Entry> alive) {
 
   private boolean hasEnded(long id) {
     return id <= last && !alive.containsKey(id);
-  }
-
-  /** Returns the stored form, which is padded for a sync. */
-  public byte[] encode() {
-    int length = Long.BYTES;
-    for (Entry entry : alive.values()) {
-      length += Long.BYTES + 1 + Integer.BYTES + entry.metadata().length;
-    }
-    int unpadded = HEADER_BYTES + length;
-    ByteBuffer out = ByteBuffer.allocate(unpadded + OpenFile.paddingAfter(unpadded));
-    out.position(HEADER_BYTES).putLong(last);
-    alive.forEach(
-        (id, entry) ->
-            out.putLong(id)
-                .put((byte) (entry.completed() ? 1 : 0))
-                .putInt(entry.metadata().length)
-                .put(entry.metadata()));
-    out.position(0).put(MAGIC.getBytes(StandardCharsets.US_ASCII)).putInt(length);
-    return out.putInt(checksum(out.array(), HEADER_BYTES, length)).array();
   }
 
   /**

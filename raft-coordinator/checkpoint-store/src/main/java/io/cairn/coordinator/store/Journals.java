@@ -6,7 +6,11 @@ import java.io.IOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Adds up the {@linkplain JobJournal journals} of a job. The methods block on the store. */
+/**
+ * Adds up the <i>journals</i> of a job. A leader of 0.7.0 appended the metadata of frequent
+ * checkpoints to such an open file. A later journal begins with the sum of the earlier ones. The
+ * methods block on the store.
+ */
 final class Journals {
   /**
    * A leader replaces its journal at most every few seconds, so a second listing nearly always
@@ -73,7 +77,7 @@ final class Journals {
   }
 
   /** Returns the sum of one journal, or null if it has been deleted. */
-  static @Nullable JournalRecord readOne(BlobStore store, String path) throws IOException {
+  private static @Nullable JournalRecord readOne(BlobStore store, String path) throws IOException {
     try {
       byte[] file = WholeFiles.read(store, path);
       return file == null ? null : JournalRecord.decode(file);

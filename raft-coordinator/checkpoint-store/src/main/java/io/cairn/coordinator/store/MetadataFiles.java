@@ -4,6 +4,7 @@ import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.protocol.GivenUp;
 import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
 import io.cairn.storage.blob.BlobStore;
+import io.cairn.storage.blob.ObjectStore;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
@@ -11,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Writes, publishes and deletes the metadata files of checkpoints in the blob store. A file is
@@ -84,7 +86,10 @@ public final class MetadataFiles {
       throws IOException {
     String pending = StorePaths.pending(checkpointDirectory);
     String metadata = StorePaths.metadata(checkpointDirectory);
-    if (written.remove(pending, stamp) && rename(pending, metadata)) {
+    boolean own = written.remove(pending, stamp);
+    if (ObjectStore.isFlat(store)
+        ? writeWhole(checkpointDirectory, stamp, again.get(), own)
+        : own && rename(pending, metadata)) {
       return;
     }
     boolean ready = matches(pending, stamp);
@@ -105,6 +110,29 @@ public final class MetadataFiles {
           metadata
               + " does not match the checksum in the log; it is left unchanged for inspection");
     }
+  }
+
+  /**
+   * Writes {@code _metadata} to a store whose files appear whole, and which would rename by a copy.
+   * Returns false if the bytes are not the right ones, or if the file exists with others.
+   *
+   * @param hasPending whether this instance has written the pending file. One of a former leader
+   *     goes with the checkpoint
+   */
+  private boolean writeWhole(
+      String directory, MetadataStamp stamp, byte[] bytes, boolean hasPending) throws IOException {
+    if (!stamp.equals(MetadataCodec.stampOf(bytes))) {
+      return false;
+    }
+    try {
+      WholeFiles.write(store, StorePaths.metadata(directory), bytes);
+    } catch (FileAlreadyExistsException e) {
+      return false;
+    }
+    if (hasPending) {
+      deleteAll(List.of(StorePaths.pending(directory)));
+    }
+    return true;
   }
 
   /**
@@ -138,7 +166,7 @@ public final class MetadataFiles {
   /** Tells all readers that these checkpoints of a job must never be restored. */
   public void mark(String jobDirectory, GivenUp ids) throws IOException {
     try {
-      store.create(StorePaths.mark(jobDirectory, ids)).close();
+      WholeFiles.write(store, StorePaths.mark(jobDirectory, ids), new byte[0]);
     } catch (FileAlreadyExistsException e) {
       // The name is all that a mark says.
     }
@@ -155,11 +183,23 @@ public final class MetadataFiles {
     store.deleteTree(checkpointDirectory);
   }
 
+  /** Deletes checkpoints that are no savepoints. A flat store needs one request for all of them. */
+  public void deleteCheckpoints(List<String> directories) throws IOException {
+    if (ObjectStore.isFlat(store)) {
+      deleteAll(
+          directories.stream()
+              .flatMap(one -> Stream.of(StorePaths.metadata(one), StorePaths.pending(one)))
+              .toList());
+      return;
+    }
+    for (String directory : directories) {
+      deleteCheckpoint(directory);
+    }
+  }
+
   /** Deletes files, and ignores those that are already gone. */
   public void deleteAll(List<String> paths) throws IOException {
-    for (String path : paths) {
-      store.delete(path);
-    }
+    ObjectStore.deleteAll(store, paths);
   }
 
   /** Returns whether the file exists and has the length and checksum that the log records. */

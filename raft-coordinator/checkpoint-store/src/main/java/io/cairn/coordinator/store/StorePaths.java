@@ -37,7 +37,7 @@ public final class StorePaths {
             : SavepointName.directory(info.name(), checkpoint.id()));
   }
 
-  /** Returns the directory of the {@linkplain JobJournal journals} in a job's directory. */
+  /** Returns the directory of the {@linkplain Journals journals} of 0.7.0 in a job's directory. */
   public static String journals(String jobDirectory) {
     return jobDirectory + "/journals";
   }

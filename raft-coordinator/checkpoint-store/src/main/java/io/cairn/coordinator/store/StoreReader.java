@@ -1,6 +1,7 @@
 package io.cairn.coordinator.store;
 
 import io.cairn.coordinator.codec.MetadataCodec;
+import io.cairn.coordinator.codec.StoredMetadata;
 import io.cairn.coordinator.protocol.GivenUp;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.value.JobId;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -20,12 +22,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Says which checkpoints a blob store has, from its files alone. A checkpoint is named by its
- * directory. Its metadata is in one of three places: in a journal, in the pending file, or in the
- * published one. A checkpoint that a mark has given up does not exist, wherever its metadata is.
+ * directory. Its metadata is in the pending file or in the published one. That of a frequent
+ * checkpoint is instead built from the {@linkplain StoredAcks acks in its segments}, or is in a
+ * journal of 0.7.0. A checkpoint that a mark has given up does not exist, wherever its metadata is.
  *
- * <p>A reader reads the journals and marks of a job once, so a checkpoint that it has listed stays
- * readable while the job retires it. To see later changes, take a new reader. Only one thread may
- * use an instance, and its methods block.
+ * <p>A reader reads the stored acks, the journals and the marks of a job once, so a checkpoint that
+ * it has listed stays readable while the job retires it. To see later changes, take a new reader.
+ * Only one thread may use an instance, and its methods block.
  */
 public final class StoreReader {
   private static final Pattern IN_JOB =
@@ -35,6 +38,7 @@ public final class StoreReader {
 
   private final BlobStore store;
   private final Map<String, JournalRecord> journals = new HashMap<>();
+  private final Map<String, Optional<StoredAcks>> acks = new HashMap<>();
   private final Map<String, List<GivenUp>> marks = new HashMap<>();
 
   /** What the store shows of a checkpoint. */
@@ -43,8 +47,8 @@ public final class StoreReader {
     ABSENT,
     /** It has a pending file, which a running leader soon publishes or deletes. */
     PENDING,
-    /** A journal has its metadata, but has not yet recorded an outcome. */
-    PENDING_IN_JOURNAL,
+    /** It is whole without a file of its own, and the store does not show its outcome yet. */
+    PENDING_WITHOUT_FILE,
     /** It has completed. */
     COMPLETED
   }
@@ -92,7 +96,16 @@ public final class StoreReader {
                 checkpoints.add(job + "/checkpoints/" + id);
               }
             });
+    StoredAcks stored = acks(job);
     checkpoints.addAll(directories(job + "/checkpoints"));
+    for (long id : stored == null ? List.<Long>of() : stored.candidates()) {
+      String directory = job + "/checkpoints/" + id;
+      if (!checkpoints.contains(directory)
+          && !isGivenUp(directory)
+          && inSegments(directory) != null) {
+        checkpoints.add(directory);
+      }
+    }
     List<Listed> all = new ArrayList<>();
     for (String directory : checkpoints) {
       if (!isGivenUp(directory)) {
@@ -147,15 +160,18 @@ public final class StoreReader {
     if (store.exists(StorePaths.metadata(directory))) {
       return Status.COMPLETED;
     }
-    JournalRecord.Entry entry = inJournal(directory);
-    if (entry != null) {
-      return entry.completed() ? Status.COMPLETED : Status.PENDING_IN_JOURNAL;
+    Metadata shared = withoutFile(directory);
+    if (shared != null && shared.completed()) {
+      return Status.COMPLETED;
     }
     if (!givenUp && store.exists(StorePaths.pending(directory))) {
       return Status.PENDING;
     }
     // A leader may have renamed the file meanwhile.
-    return store.exists(StorePaths.metadata(directory)) ? Status.COMPLETED : Status.ABSENT;
+    if (store.exists(StorePaths.metadata(directory))) {
+      return Status.COMPLETED;
+    }
+    return shared == null ? Status.ABSENT : Status.PENDING_WITHOUT_FILE;
   }
 
   /**
@@ -206,12 +222,13 @@ public final class StoreReader {
     if (found != null || givenUp) {
       return found;
     }
-    JournalRecord.Entry entry = inJournal(directory);
-    if (entry != null) {
-      return new Metadata(entry.metadata(), entry.completed());
+    Metadata shared = withoutFile(directory);
+    if (shared != null && shared.completed()) {
+      return shared;
     }
     found = pending(directory);
-    return found == null ? published(directory) : found;
+    found = found == null ? published(directory) : found;
+    return found == null ? shared : found;
   }
 
   private @Nullable Metadata published(String directory) throws IOException {
@@ -232,9 +249,10 @@ public final class StoreReader {
     return store.exists(directory + "/" + StorePaths.IMPORT_MARKER);
   }
 
-  /** Returns the highest id that the job's journals and marks know, or 0 if there are none. */
+  /** Returns the highest id that the job's stored acks, journals and marks know, or else 0. */
   public long lastKnownId(String job) throws IOException {
-    long last = journal(job).last();
+    StoredAcks stored = acks(job);
+    long last = Math.max(journal(job).last(), stored == null ? 0 : stored.lastId());
     for (GivenUp ids : givenUp(job)) {
       last = Math.max(last, ids.last().value());
     }
@@ -265,9 +283,7 @@ public final class StoreReader {
   private boolean isGivenUp(String directory) throws IOException {
     Matcher place = IN_JOB.matcher(directory);
     long id = idOf(directory);
-    return place.matches()
-        && id > 0
-        && givenUp(place.group("job")).stream().anyMatch(ids -> ids.covers(new CheckpointId(id)));
+    return place.matches() && id > 0 && covers(givenUp(place.group("job")), id);
   }
 
   private static boolean isSavepoint(String directory) {
@@ -275,13 +291,60 @@ public final class StoreReader {
     return !place.matches() || place.group("id") == null;
   }
 
-  private JournalRecord.@Nullable Entry inJournal(String directory) throws IOException {
+  private @Nullable Metadata withoutFile(String directory) throws IOException {
     Matcher place = IN_JOB.matcher(directory);
     if (!place.matches() || place.group("id") == null) {
       return null;
     }
     JournalRecord.Entry entry = journal(place.group("job")).alive().get(idOf(directory));
-    return entry != null && entry.hasMetadata() ? entry : null;
+    return entry != null && entry.hasMetadata()
+        ? new Metadata(entry.metadata(), entry.completed())
+        : inSegments(directory);
+  }
+
+  private @Nullable Metadata inSegments(String checkpoint) throws IOException {
+    String job = checkpoint.substring(0, checkpoint.lastIndexOf("/checkpoints/"));
+    StoredAcks stored = acks(job);
+    if (stored == null) {
+      return null;
+    }
+    List<GivenUp> givenUp = givenUp(job);
+    long id = idOf(checkpoint);
+    StoredMetadata metadata = stored.metadata(id, newer -> !covers(givenUp, newer));
+    return metadata == null
+        ? null
+        : new Metadata(MetadataCodec.encode(metadata), id < stored.lastId());
+  }
+
+  /**
+   * Returns null if the job has no stored acks, or has published a checkpoint after all of them.
+   */
+  private @Nullable StoredAcks acks(String job) throws IOException {
+    Optional<StoredAcks> known = acks.get(job);
+    if (known == null) {
+      StoredAcks stored = new StoredAcks(store, job);
+      known =
+          stored.lastId() == 0 || isPublishedAfter(job, stored.lastId())
+              ? Optional.empty()
+              : Optional.of(stored);
+      acks.put(job, known);
+    }
+    return known.orElse(null);
+  }
+
+  private boolean isPublishedAfter(String job, long id) throws IOException {
+    for (String directory : directories(job + "/checkpoints")) {
+      if (idOf(directory) > id
+          && !isGivenUp(directory)
+          && store.exists(StorePaths.metadata(directory))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean covers(List<GivenUp> marks, long id) {
+    return marks.stream().anyMatch(ids -> ids.covers(new CheckpointId(id)));
   }
 
   private JournalRecord journal(String job) throws IOException {

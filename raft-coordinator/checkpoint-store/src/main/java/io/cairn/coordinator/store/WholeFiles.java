@@ -3,6 +3,7 @@ package io.cairn.coordinator.store;
 import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.BlobStore;
+import io.cairn.storage.blob.ObjectStore;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,7 @@ public final class WholeFiles {
 
   /** Creates a file that does not exist yet. The file is durable when this method returns. */
   public static void write(BlobStore store, String path, byte[] bytes) throws IOException {
-    BlobOutput out = store.create(path);
+    BlobOutput out = ObjectStore.createUnique(store, path);
     try {
       out.write(bytes, 0, bytes.length);
       out.close();

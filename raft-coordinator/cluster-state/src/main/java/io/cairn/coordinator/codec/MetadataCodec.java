@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.zip.CRC32C;
 
@@ -52,6 +53,11 @@ public final class MetadataCodec {
    * @throws IllegalArgumentException when an ack is missing
    */
   public static byte[] encode(String clusterId, JobState job, CheckpointState checkpoint) {
+    return encode(clusterId, job, checkpoint, handles(checkpoint));
+  }
+
+  private static byte[] encode(
+      String clusterId, JobState job, CheckpointState checkpoint, List<SnapshotHandle> handles) {
     JobSpec spec = job.specOf(checkpoint);
     JobSettings settings = RequestContext.of(checkpoint).settings();
     return encode(
@@ -64,7 +70,7 @@ public final class MetadataCodec {
             checkpoint.attempt(),
             checkpoint.kind(),
             checkpoint.requestedWallMillis(),
-            handles(checkpoint),
+            handles,
             new StoredMetadata.Floors(
                 RequestContext.of(checkpoint).floors().job(),
                 checkpoint.id(),
@@ -72,6 +78,12 @@ public final class MetadataCodec {
                 RequestContext.of(checkpoint).floors().incarnation()),
             checkpoint.savepoint() == null ? "" : checkpoint.savepoint().name(),
             RequestContext.of(checkpoint).servesRestarts()));
+  }
+
+  /** Encodes the metadata of an unfinished checkpoint, with an empty handle for each task. */
+  public static byte[] template(String clusterId, JobState job, CheckpointState checkpoint) {
+    SnapshotHandle empty = SnapshotHandle.inline(new byte[0], 0);
+    return encode(clusterId, job, checkpoint, Collections.nCopies(checkpoint.taskCount(), empty));
   }
 
   /** Encodes the metadata as a file. */
@@ -101,6 +113,14 @@ public final class MetadataCodec {
   /** Returns the length and checksum of a file, for the event MetadataDurable. */
   public static MetadataStamp stampOf(byte[] file) {
     return new MetadataStamp(file.length, crc(file, Math.max(0, file.length - Integer.BYTES)));
+  }
+
+  /** Returns the length and checksum of the file that a completed checkpoint has or will get. */
+  public static MetadataStamp stampOf(ClusterState state, JobId job, CheckpointId id) {
+    CheckpointState checkpoint = state.existing(job).existing(id);
+    return checkpoint.completedInSegments()
+        ? stampOf(encode(state, job, id))
+        : checkpoint.metadata();
   }
 
   /** Returns whether the checksum at the end of the file matches the bytes before it. */

@@ -82,7 +82,8 @@ final class ProtocolRecords {
       @Field(27) String salvage,
       @Field(value = 46, level = RuleLevel.NAME_HISTORY) @Nullable JobSettings settings,
       @Field(value = 48, level = RuleLevel.NEWER_SAVEPOINTS) boolean servesRestarts,
-      @Field(value = 50, level = SinceLevel.CRITICAL_PATHS, sparse = true) LastSteps lastSteps) {
+      @Field(value = 50, level = SinceLevel.CRITICAL_PATHS, sparse = true) LastSteps lastSteps,
+      @Field(value = 54, level = SinceLevel.STORED_ACKS) boolean storesAcks) {
     static Checkpoint of(CheckpointState of) {
       RequestContext context = RequestContext.of(of);
       return new Checkpoint(
@@ -105,7 +106,8 @@ final class ProtocolRecords {
           of.salvage(),
           context.settings(),
           context.servesRestarts(),
-          context.lastSteps());
+          context.lastSteps(),
+          context.storesAcks());
     }
 
     CheckpointState read() {
@@ -121,7 +123,7 @@ final class ProtocolRecords {
           requestedElapsedMillis,
           requestedWallMillis,
           taskCount,
-          new RequestContext(floors, settings, servesRestarts, lastSteps),
+          new RequestContext(floors, settings, servesRestarts, storesAcks, lastSteps),
           status,
           endedElapsedMillis,
           cause,
@@ -154,7 +156,7 @@ final class ProtocolRecords {
       @Field(15) int local,
       @Field(16) int acks,
       @Field(18) long stateBytes,
-      @Field({40, 41, 42, 17, 43, 44, 45, 47, 49}) SnapshotStats stats) {
+      @Field({40, 41, 42, 17, 43, 44, 45, 47, 49, 52, 53}) SnapshotStats stats) {
     static Tally of(CheckpointTally of) {
       return new Tally(of.reported(), of.local(), of.acks(), of.stateBytes(), of.stats());
     }
@@ -227,7 +229,9 @@ final class ProtocolRecords {
       @Field(value = 6, level = 5, ignorable = true) long costMicros,
       @Field(value = 7, level = 11, ignorable = true) long barrierMillis,
       @Field(value = 8, level = SinceLevel.COUNTED_REPLICAS) long underReplicatedFiles,
-      @Field(value = 9, level = SinceLevel.CRITICAL_PATHS) long heldMillis) {
+      @Field(value = 9, level = SinceLevel.CRITICAL_PATHS) long heldMillis,
+      @Field(value = 10, level = SinceLevel.STORED_ACKS) long storedAcks,
+      @Field(value = 11, level = SinceLevel.IDLE_JOBS) long idleTasks) {
     static Stats of(SnapshotStats of) {
       return new Stats(
           of.alignMillis(),
@@ -238,7 +242,9 @@ final class ProtocolRecords {
           of.costMicros(),
           of.barrierMillis(),
           of.underReplicatedFiles(),
-          of.heldMillis());
+          of.heldMillis(),
+          of.storedAcks(),
+          of.idleTasks());
     }
 
     SnapshotStats read() {
@@ -251,7 +257,9 @@ final class ProtocolRecords {
           costMicros,
           barrierMillis,
           underReplicatedFiles,
-          heldMillis);
+          heldMillis,
+          storedAcks,
+          idleTasks);
     }
   }
 }

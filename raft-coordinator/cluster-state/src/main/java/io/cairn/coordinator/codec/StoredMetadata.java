@@ -57,6 +57,23 @@ public record StoredMetadata(
     return kind.isProgress() || servesRestarts;
   }
 
+  /** Returns a copy with the handles of all tasks. */
+  public StoredMetadata withHandles(List<SnapshotHandle> all) {
+    return new StoredMetadata(
+        version,
+        clusterId,
+        job,
+        spec,
+        checkpoint,
+        attempt,
+        kind,
+        requestedWallMillis,
+        all,
+        floors,
+        savepoint,
+        servesRestarts);
+  }
+
   /** Checks that there is a handle per task. */
   public StoredMetadata {
     handles = List.copyOf(handles);

@@ -36,6 +36,7 @@ import io.cairn.coordinator.state.rules.checkpoints.CheckpointRules;
 import io.cairn.coordinator.state.rules.checkpoints.CompletionRules;
 import io.cairn.coordinator.state.rules.checkpoints.MissingRules;
 import io.cairn.coordinator.state.rules.checkpoints.ReportRules;
+import io.cairn.coordinator.state.rules.checkpoints.ReservationRules;
 import io.cairn.coordinator.state.rules.jobs.BadRecordRules;
 import io.cairn.coordinator.state.rules.jobs.ForeignRules;
 import io.cairn.coordinator.state.rules.jobs.SettingsRules;
@@ -71,6 +72,7 @@ public final class Dispatch {
     on(JobEvent.StartAttempt.class, ofJob(AttemptRules::start));
     on(JobEvent.TaskStatusUpdate.class, Dispatch::report);
     on(CheckpointEvent.CheckpointRequest.class, Dispatch::request);
+    on(CheckpointEvent.CheckpointBegun.class, ofJob(ReservationRules::begun));
     on(CheckpointEvent.CheckpointComplete.class, ReportRules::acknowledge);
     on(CheckpointEvent.AckRun.class, ReportRules::acknowledge);
     on(CheckpointEvent.MetadataDurable.class, CompletionRules::durable);
@@ -145,7 +147,7 @@ public final class Dispatch {
     if (!verdict.outcome().isAccepted()) {
       return verdict;
     }
-    ClusterState stepped = ChangeRules.after(verdict.next(), event);
+    ClusterState stepped = ReservationRules.after(ChangeRules.after(verdict.next(), event), event);
     return new Verdict(SlotRules.after(state, stepped, event), verdict.outcome());
   }
 

@@ -124,7 +124,7 @@ class Level16FormatTest {
     CheckpointId first = new CheckpointId(1);
     events.add(
         new CheckpointEvent.CheckpointRequest(
-            TIMED, CheckpointKind.PERIODIC, "", false, "", "", 120));
+            TIMED, CheckpointKind.PERIODIC, "", false, "", "", 120, false));
     events.add(new CheckpointEvent.AckRun(TIMED, new Attempt(1), first, acks));
     events.add(new CheckpointEvent.MetadataDurable(TIMED, first, 100, 1, false, 3));
     events.add(new CheckpointEvent.SinkCommitted(TIMED, new Attempt(1), tasks - 1, first, 7));

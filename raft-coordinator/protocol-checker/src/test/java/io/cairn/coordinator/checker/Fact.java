@@ -7,6 +7,7 @@ import io.cairn.coordinator.protocol.GivenUp;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.protocol.value.CheckpointId;
+import io.cairn.storage.snapshot.AckRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Something that has happened outside the protocol, or that a leader has once seen in it. */
@@ -44,8 +45,14 @@ sealed interface Fact {
   /** A leader may write the metadata of a checkpoint, and report that. */
   record Committing(CheckpointId id, String directory, ByteString metadata) implements OfStore {}
 
-  /** A leader may append a record with the metadata of a checkpoint to its journal. */
-  record InJournal(CheckpointId id, ByteString record) implements OfStore {}
+  /** The tasks of a checkpoint store their acks, with this head. */
+  record StoresAcks(CheckpointId id, AckRecord.Head head) implements Fact {}
+
+  /** A task may have written its ack into a segment. */
+  record AckStored(CheckpointId id, String segment, ByteString record) implements OfStore {}
+
+  /** A checkpoint has completed without a file, so its acks were durable. */
+  record InSegments(CheckpointId id) implements OfStore {}
 
   /** A checkpoint has completed, so its metadata was durable, and a leader may publish it. */
   record Completed(CheckpointId id) implements OfStore {}

@@ -26,8 +26,8 @@ import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.protocol.value.Hash64;
-import io.cairn.coordinator.store.JournalRecord;
 import io.cairn.coordinator.store.StorePaths;
+import io.cairn.storage.snapshot.AckRecord;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +50,19 @@ final class Leaders {
   private static final CheckpointState.Context ANNOTATED =
       (checkpoint, withTexts) -> ~CONTEXT.hash(checkpoint, withTexts);
 
+  private static final CheckpointState.Context STORING =
+      new CheckpointState.Context() {
+        @Override
+        public long hash(CheckpointState checkpoint, boolean withTexts) {
+          return CONTEXT.hash(checkpoint, withTexts) + 1;
+        }
+
+        @Override
+        public boolean storesAcks() {
+          return true;
+        }
+      };
+
   private static final Retention ONE = new Retention(1, id -> false);
   private static final Retention TWO = new Retention(2, id -> false);
   private static final Retention FIRST_TOO = new Retention(1, id -> id.value() == 1);
@@ -69,16 +82,19 @@ final class Leaders {
     List<Fact> shown = new ArrayList<>();
     state.files().condemned().all().forEach(path -> shown.add(new Fact.Deletable(path)));
     state.completed().forEach(completed -> shown.add(new Fact.Completed(completed.id())));
+    state.completed().stream()
+        .filter(CheckpointState::completedInSegments)
+        .forEach(one -> shown.add(new Fact.InSegments(one.id())));
+    if (!state.reserved().isNone()) {
+      JobCheckpoints begun = begin(state.reserved()).step(state, 0).next();
+      shown.addAll(told(begun, begun.existing(state.reserved())));
+    }
     GivenUp.of(state).forEach(ids -> shown.add(new Fact.Markable(ids)));
     for (CheckpointState open : state.unfinished()) {
       if (open.status() == CheckpointStatus.COMMITTING) {
         byte[] metadata = StoreContents.metadata(open);
         String directory = StorePaths.checkpoint(StoreContents.JOB, open);
         shown.add(new Fact.Committing(open.id(), directory, ByteString.copyFrom(metadata)));
-        if (scope.has(Feature.JOURNALS)) {
-          byte[] record = JournalRecord.of(state).with(open.id().value(), metadata).encode();
-          shown.add(new Fact.InJournal(open.id(), ByteString.copyFrom(record)));
-        }
       }
     }
     for (CheckpointState ended : state.discardable()) {
@@ -95,6 +111,27 @@ final class Leaders {
     return shown;
   }
 
+  private static Command begin(CheckpointId reserved) {
+    return new Taking.Begin(reserved, 0, 0, STORING);
+  }
+
+  /** Returns what the tasks may hear of a checkpoint that has just been requested or reserved. */
+  private static List<Fact> told(JobCheckpoints state, CheckpointState open) {
+    Fact requested =
+        new Fact.Requested(
+            open.id(),
+            (int) open.attempt().value(),
+            open.kind(),
+            fileOfSource(state.get(open.base())));
+    if (!open.context().storesAcks()) {
+      return List.of(requested);
+    }
+    List<Long> retained = state.retained().stream().map(one -> one.id().value()).toList();
+    return List.of(
+        requested,
+        new Fact.StoresAcks(open.id(), new AckRecord.Head(retained, StoreContents.template(open))));
+  }
+
   /** Does the duty that comes before a deletion is logged. */
   private static World mark(World world) {
     World next = world;
@@ -109,8 +146,14 @@ final class Leaders {
       for (CheckpointKind kind : kinds(scope)) {
         moves.add(
             Move.of(
-                RETRY, () -> request(scope, world, kind), "a %s checkpoint is requested", kind));
+                RETRY,
+                () -> request(scope, world, kind, CONTEXT),
+                "a %s checkpoint is requested",
+                kind));
       }
+    }
+    if (scope.has(Feature.STORED_ACKS)) {
+      addStoredAcks(scope, world, moves);
     }
     for (Fact.Requested requested : world.all(Fact.Requested.class)) {
       Command abort = new Decision.Abort(requested.id(), CAUSE);
@@ -127,11 +170,52 @@ final class Leaders {
     addCleanup(scope, world, moves);
   }
 
+  private static void addStoredAcks(Scope scope, World world, List<Move> moves) {
+    JobCheckpoints state = world.state();
+    if (mayRequest(scope, world)
+        && state.reserved().isNone()
+        && state.unfinished().stream().noneMatch(open -> open.kind().isProgress())) {
+      moves.add(
+          Move.of(
+              RETRY,
+              () -> request(scope, world, CheckpointKind.PERIODIC, STORING),
+              "a checkpoint that stores its acks is requested"));
+    }
+    moves.add(
+        Move.of(
+            FAULT,
+            () -> world.apply(new Decision.AbortAll(Decision.Which.AWAITING_ACKS, CAUSE)),
+            "all checkpoints that wait for acks are aborted"));
+    for (Fact.StoresAcks storing : world.all(Fact.StoresAcks.class)) {
+      CheckpointId id = storing.id();
+      moves.add(
+          Move.of(
+              PROGRESS,
+              () -> world.apply(begin(id)),
+              "a leader logs the beginning of checkpoint %s",
+              id));
+      // The completion reserves a further checkpoint, so it needs a job that runs.
+      if (mayRequest(scope, world)) {
+        Command complete =
+            new Decision.Complete(id, MetadataStamp.IN_SEGMENTS, false, retention(scope), "");
+        moves.add(
+            Move.of(
+                COMPLETION,
+                () -> world.apply(complete),
+                "checkpoint %s completes from its stored acks",
+                id));
+      }
+    }
+  }
+
+  private static Retention retention(Scope scope) {
+    return scope.has(Feature.KEEPING) ? FIRST_TOO : scope.has(Feature.GOING_BACK) ? TWO : ONE;
+  }
+
   private static void addCompletion(
       Scope scope, World world, CheckpointId id, boolean lacksReplicas, List<Move> moves) {
-    Retention retention =
-        scope.has(Feature.KEEPING) ? FIRST_TOO : scope.has(Feature.GOING_BACK) ? TWO : ONE;
-    Command complete = new Decision.Complete(id, METADATA, lacksReplicas, retention, "");
+
+    Command complete = new Decision.Complete(id, METADATA, lacksReplicas, retention(scope), "");
     moves.add(
         Move.of(
             COMPLETION,
@@ -157,20 +241,23 @@ final class Leaders {
     return kinds;
   }
 
-  private static World request(Scope scope, World world, CheckpointKind kind) {
+  private static World request(
+      Scope scope, World world, CheckpointKind kind, CheckpointState.Context context) {
     SavepointInfo info = kind.isSavepoint() ? new SavepointInfo("s", "", "") : null;
     Attempt attempt = new Attempt(world.attempt());
     CheckpointId buildsOn = world.state().newestCompleted();
     World next =
         world.apply(
-            new Taking.Request(kind, attempt, scope.taskCount(), buildsOn, 0, info, CONTEXT));
+            new Taking.Request(kind, attempt, scope.taskCount(), buildsOn, 0, info, context));
     CheckpointId id = next.state().lastId();
     unless(
         world.all(Fact.Requested.class).stream().noneMatch(earlier -> earlier.id().equals(id)),
         "invariant 1: the id %s is used again",
         id);
-    SegmentPath reusable = fileOfSource(next.state().get(next.state().existing(id).base()));
-    return Store.checked(next.plus(new Fact.Requested(id, world.attempt(), kind, reusable)));
+    for (Fact fact : told(next.state(), next.state().existing(id))) {
+      next = next.plus(fact);
+    }
+    return Store.checked(next);
   }
 
   private static @Nullable SegmentPath fileOfSource(@Nullable CheckpointState base) {

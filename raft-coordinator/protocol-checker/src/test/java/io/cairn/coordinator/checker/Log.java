@@ -2,7 +2,6 @@ package io.cairn.coordinator.checker;
 
 import static io.cairn.coordinator.invariants.Violation.unless;
 
-import com.google.protobuf.ByteString;
 import io.cairn.coordinator.invariants.ProtocolInvariants;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.Command;
@@ -10,7 +9,6 @@ import io.cairn.coordinator.protocol.JobCheckpoints;
 import io.cairn.coordinator.protocol.Recovery;
 import io.cairn.coordinator.protocol.StepResult;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
-import io.cairn.coordinator.store.JournalRecord;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,7 +29,6 @@ final class Log {
   private final Set<String> accepted;
   private final Map<Command, Log> next = new HashMap<>();
   private @Nullable List<Fact> shown;
-  private @Nullable ByteString record;
 
   private Log(
       Scope scope, JobCheckpoints state, Map<JobCheckpoints, Log> known, Set<String> accepted) {
@@ -61,14 +58,6 @@ final class Log {
       shown = Leaders.shownBy(scope, state);
     }
     return shown;
-  }
-
-  /** Returns the record with which a leader tells its journal what has ended. */
-  ByteString record() {
-    if (record == null) {
-      record = ByteString.copyFrom(JournalRecord.of(state).encode());
-    }
-    return record;
   }
 
   /** Returns how many states of the protocol the run has reached. */
@@ -127,7 +116,7 @@ final class Log {
     Set<String> happened = new HashSet<>();
     for (CheckpointState now : after.live().values()) {
       CheckpointState was = state.get(now.id());
-      if (was != null && was.status() != now.status() && !now.status().isUnfinished()) {
+      if ((was == null || was.status() != now.status()) && !now.status().isUnfinished()) {
         happened.add(now.id() + " " + now.status());
       }
     }

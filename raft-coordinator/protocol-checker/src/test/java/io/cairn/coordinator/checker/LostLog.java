@@ -2,8 +2,6 @@ package io.cairn.coordinator.checker;
 
 import static io.cairn.coordinator.invariants.Violation.unless;
 
-import com.google.protobuf.ByteString;
-import io.cairn.coordinator.checker.Scope.Feature;
 import io.cairn.coordinator.invariants.Violation;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.CheckpointStatus;
@@ -29,29 +27,20 @@ import java.util.Set;
  */
 final class LostLog {
   /** Many worlds allow the same contents of the store, so each of these is read only once. */
-  private final Map<Key, Set<Choice>> choices = new HashMap<>();
+  private final Map<List<Fact.OfStore>, Set<Choice>> choices = new HashMap<>();
 
   private final Map<List<StoreContents.File>, Choice> read = new HashMap<>();
 
-  private record Key(List<Fact.OfStore> facts, ByteString ended) {}
-
-  /**
-   * What the reader has chosen. Without a checkpoint, the id is NONE and there are no handles.
-   *
-   * @param shownAsOpen whether a journal that is up to date shows the checkpoint as undecided
-   */
-  private record Choice(
-      CheckpointId id, List<SnapshotHandle> handles, boolean completed, boolean shownAsOpen) {}
+  /** What the reader has chosen. Without a checkpoint, the id is NONE and there are no handles. */
+  private record Choice(CheckpointId id, List<SnapshotHandle> handles, boolean completed) {}
 
   long storesRead() {
     return read.size();
   }
 
   void check(World world) {
-    ByteString ended =
-        world.scope().has(Feature.JOURNALS) ? world.log().record() : ByteString.EMPTY;
-    for (Choice choice :
-        choices.computeIfAbsent(new Key(world.all(Fact.OfStore.class), ended), this::choose)) {
+
+    for (Choice choice : choices.computeIfAbsent(world.all(Fact.OfStore.class), this::choose)) {
       CheckpointState chosen = world.state().get(choice.id());
       unless(
           choice.id().isNone() || chosen == null || chosen.status() != CheckpointStatus.DISCARDED,
@@ -60,10 +49,6 @@ final class LostLog {
       unless(
           !choice.completed() || world.has(new Fact.Completed(choice.id())),
           "lost log: the store shows checkpoint %s as completed, and the log does not",
-          choice.id());
-      unless(
-          !choice.shownAsOpen() || (chosen != null && chosen.status().isUnfinished()),
-          "lost log: the journals show checkpoint %s as undecided, and know better",
           choice.id());
       try {
         var unused = Output.restore(world.scope(), world, choice.handles());
@@ -74,9 +59,9 @@ final class LostLog {
     }
   }
 
-  private Set<Choice> choose(Key key) {
+  private Set<Choice> choose(List<Fact.OfStore> facts) {
     Set<Choice> found = new LinkedHashSet<>();
-    choose(StoreContents.alternatives(key.facts(), key.ended()), new ArrayList<>(), found);
+    choose(StoreContents.alternatives(facts), new ArrayList<>(), found);
     return found;
   }
 
@@ -103,7 +88,7 @@ final class LostLog {
       checkMarks(reader);
       FoundCheckpoint point = reader.restorePoint(StoreContents.DIRECTORY);
       if (point == null) {
-        return new Choice(CheckpointId.NONE, List.of(), false, false);
+        return new Choice(CheckpointId.NONE, List.of(), false);
       }
       StoreReader.Status status = reader.status(point.directory());
       unless(
@@ -113,14 +98,8 @@ final class LostLog {
           "lost log: %s is read, and is %s",
           point.directory(),
           status);
-      boolean shownAsOpen =
-          status == StoreReader.Status.PENDING_IN_JOURNAL
-              && reader.store().exists(StoreContents.ENDED);
       return new Choice(
-          point.metadata().checkpoint(),
-          point.metadata().handles(),
-          point.completed(),
-          shownAsOpen);
+          point.metadata().checkpoint(), point.metadata().handles(), point.completed());
     } catch (IOException e) {
       throw new Violation("lost log: the store cannot be read: " + e.getMessage());
     }

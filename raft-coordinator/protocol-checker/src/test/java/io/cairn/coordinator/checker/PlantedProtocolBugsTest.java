@@ -219,10 +219,7 @@ class PlantedProtocolBugsTest {
 
   @Test
   void aCommittingCheckpointOutlivesItsAttempt() throws Exception {
-    assertFound(
-        "core",
-        "invariant 8",
-        edit("Decision", "open.status() == CheckpointStatus.COMMITTING &&", "false &&"));
+    assertFound("core", "invariant 8", edit("Decision", "open.mayBeWholeInStore() &&", "false &&"));
   }
 
   @Test
@@ -308,14 +305,40 @@ class PlantedProtocolBugsTest {
   }
 
   @Test
-  void aJournalIsOverlooked() throws Exception {
-    assertFound("journals", "lost log", edit(READER, "if (entry.hasMetadata())", "if (false)"));
+  void anAbortedCheckpointIsRestoredBecauseItsStoredAcksAreWhole() throws Exception {
+    assertFound(
+        "stored acks",
+        "lost log",
+        edit("GivenUp", "one -> one.mayBeWholeInStore()", "one -> one.acks() == one.taskCount()"));
   }
 
   @Test
-  void aJournalEndsWhatItHasNotHeardOf() throws Exception {
+  void anAttemptBeginsBeforeTheReservedCheckpointIsMarked() throws Exception {
     assertFound(
-        "journals", "lost log", edit(STORE.resolve("JournalRecord.java"), "id <= last && ", ""));
+        "stored acks",
+        "lost log",
+        edit(
+            "Decision",
+            "Taking.Begin.ifReserved(state, nowMillis).unfinished()",
+            "state.unfinished()"));
+  }
+
+  @Test
+  void aSavepointTakesTheReservedId() throws Exception {
+    assertFound(
+        "stored acks beside savepoints",
+        "invariant 1",
+        edit("Taking", "Begin.ifReserved(before, nowMillis)", "before"));
+  }
+
+  @Test
+  void storedAcksAreOverlooked() throws Exception {
+    assertFound("stored acks", "lost log", edit(READER, "stored.lastId() == 0", "true"));
+  }
+
+  @Test
+  void theNewestStoredAcksCountAsCompleted() throws Exception {
+    assertFound("stored acks", "lost log", edit(READER, "id < stored.lastId()", "true"));
   }
 
   @Test

@@ -34,7 +34,9 @@ public record Scope(
           of("batches", 2, 2, 2, Feature.BATCHES),
           ofOneTask("regions", 3, 2, 1, Feature.REGIONS),
           ofOneTask("rollbacks", 2, 3, 1, Feature.KEEPING),
-          ofOneTask("journals", 2, 3, 1, Feature.JOURNALS),
+          of("stored acks", 2, 3, 1, Feature.STORED_ACKS),
+          ofOneTask(
+              "stored acks beside savepoints", 2, 3, 1, Feature.STORED_ACKS, Feature.SAVEPOINTS),
           of("agent", 2, 2, 2, Feature.AGENT),
           ofOneTask("agent's bases", 1, 3, 2, Feature.AGENT, Feature.APPENDS),
           ofOneTask("agent's restart", 2, 2, 1, Feature.AGENT, Feature.AGENT_RESTART));
@@ -54,7 +56,8 @@ public record Scope(
           ofOneTask("files of savepoints", 1, 2, 2, Feature.CARELESS_TASKS, Feature.SAVEPOINTS),
           ofOneTask("regions", 2, 2, 1, Feature.REGIONS),
           ofOneTask("rollbacks", 1, 3, 1, Feature.KEEPING),
-          ofOneTask("journals", 2, 2, 2, Feature.JOURNALS),
+          of("stored acks", 2, 2, 1, Feature.STORED_ACKS),
+          ofOneTask("stored acks and going back", 2, 3, 1, Feature.STORED_ACKS, Feature.GOING_BACK),
           ofOneTask("agent", 2, 2, 2, Feature.AGENT),
           ofOneTask("agent's bases", 1, 3, 1, Feature.AGENT, Feature.APPENDS),
           ofOneTask("agent's restart", 2, 2, 1, Feature.AGENT, Feature.AGENT_RESTART));
@@ -72,7 +75,9 @@ public record Scope(
           of("adoption", 2, 3, 1, Feature.ADOPTION),
           of("open segments", 1, 4, 1, Feature.APPENDS, Feature.MISSING_FILES),
           of("files", 2, 3, 2, Feature.MISSING_FILES, Feature.CARELESS_TASKS),
-          ofOneTask("journals", 2, 3, 2, Feature.JOURNALS),
+          ofOneTask("stored acks", 3, 4, 1, Feature.STORED_ACKS),
+          ofOneTask("stored acks beside cuts", 2, 3, 1, Feature.STORED_ACKS, Feature.CUTS),
+          of("stored acks and going back", 2, 3, 1, Feature.STORED_ACKS, Feature.GOING_BACK),
           ofOneTask("going back past savepoints", 3, 3, 1, Feature.GOING_BACK, Feature.SAVEPOINTS),
           of("agent", 1, 3, 1, Feature.AGENT, Feature.APPENDS),
           of("agent's restart", 2, 2, 1, Feature.AGENT, Feature.AGENT_RESTART));
@@ -105,8 +110,10 @@ public record Scope(
     REGIONS,
     /** The first checkpoint is kept for a rollback, and any checkpoint may lack replicas. */
     KEEPING,
-    /** The leaders may append the metadata to their journals, instead of writing files. */
-    JOURNALS,
+    /**
+     * The tasks may store their acks. Such a checkpoint needs no file, and reserves the next id.
+     */
+    STORED_ACKS,
     /** All tasks are on one agent, whose shipped state machine uploads and acknowledges. */
     AGENT,
     /** That agent's process dies once, and the next one inherits its snapshots. */

@@ -9,6 +9,7 @@ import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.Recovery;
 import io.cairn.coordinator.protocol.SavepointInfo;
 import io.cairn.coordinator.protocol.snapshot.Ack;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.graph.OperatorNode;
@@ -16,21 +17,23 @@ import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.setting.JobSettings;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.store.FoundCheckpoint;
+import io.cairn.coordinator.store.SnapshotNeeds;
 import io.cairn.coordinator.store.StorePaths;
 import io.cairn.coordinator.store.StoreReader;
 import io.cairn.storage.blob.InMemoryBlobStore;
+import io.cairn.storage.snapshot.AckRecord;
+import io.cairn.storage.snapshot.Bytes;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /** Turns the facts of a world into the files of a store, as the shipped classes encode them. */
 final class StoreContents {
   static final JobId JOB = new JobId(1);
   static final String DIRECTORY = StorePaths.job(JOB);
-
-  /** The journal that says what has ended by now. */
-  static final String ENDED = StorePaths.journals(DIRECTORY) + "/ended";
 
   /** A file. If its path is empty, it stands for a write that has not reached the store. */
   record File(String path, ByteString content) {
@@ -40,6 +43,27 @@ final class StoreContents {
   private StoreContents() {}
 
   static byte[] metadata(CheckpointState checkpoint) {
+    return metadata(checkpoint, checkpoint.tasks().handles());
+  }
+
+  static Bytes template(CheckpointState open) {
+    return Bytes.copyOf(
+        metadata(
+            open, Collections.nCopies(open.taskCount(), SnapshotHandle.inline(new byte[0], 0))));
+  }
+
+  /** Each task has an agent of its own, and only that of the first task gets the template. */
+  static Fact storedAck(Fact.StoresAcks storing, int task, SnapshotHandle handle) {
+    String segment = handle.segment().orElseThrow().value() + AckRecord.MARK;
+    AckRecord.Head head =
+        task == 0 ? storing.head() : new AckRecord.Head(storing.head().retained(), Bytes.EMPTY);
+    AckRecord record =
+        new AckRecord(
+            storing.id().value(), head, new TreeMap<>(Map.of(task, SnapshotNeeds.of(handle))));
+    return new Fact.AckStored(storing.id(), segment, ByteString.copyFrom(record.encode(segment)));
+  }
+
+  private static byte[] metadata(CheckpointState checkpoint, List<SnapshotHandle> handles) {
     JobGraph graph =
         new JobGraph(
             List.of(OperatorNode.of("task", OperatorNode.Kind.SOURCE, checkpoint.taskCount())),
@@ -56,7 +80,7 @@ final class StoreContents {
             checkpoint.attempt(),
             checkpoint.kind(),
             0,
-            checkpoint.tasks().handles(),
+            handles,
             new StoredMetadata.Floors(1, checkpoint.id(), checkpoint.attempt(), 1),
             checkpoint.savepoint() == null ? "" : checkpoint.savepoint().name(),
             checkpoint.kind() == CheckpointKind.SAVEPOINT));
@@ -66,36 +90,35 @@ final class StoreContents {
    * Returns a list of alternatives for each write. The store may hold any choice of one from each,
    * because a write that is allowed may be done, torn or outstanding, and may even follow the
    * deletion of its file.
-   *
-   * @param ended a journal's record of what has ended by now, or no bytes
    */
-  static List<List<File>> alternatives(List<Fact.OfStore> facts, ByteString ended) {
+  static List<List<File>> alternatives(List<Fact.OfStore> facts) {
     List<List<File>> all = new ArrayList<>();
     for (Fact.OfStore fact : facts) {
       if (fact instanceof Fact.Committing written) {
         all.add(ofMetadata(facts, written));
+      } else if (fact instanceof Fact.AckStored ack) {
+        File segment = new File(DIRECTORY + "/" + ack.segment(), ack.record());
+        boolean durable =
+            facts.contains(new Fact.InSegments(ack.id()))
+                && !facts.contains(new Fact.Discardable(ack.id()));
+        all.add(durable ? List.of(segment) : List.of(segment, File.NONE));
       } else if (fact instanceof Fact.Markable due) {
         File mark = new File(StorePaths.mark(DIRECTORY, due.ids()), ByteString.EMPTY);
         all.add(
             facts.contains(new Fact.Marked(due.ids())) ? List.of(mark) : List.of(mark, File.NONE));
       }
     }
-    if (!ended.isEmpty()) {
-      all.add(List.of(new File(ENDED, ended), File.NONE));
-    }
+
     return all;
   }
 
   private static List<File> ofMetadata(List<Fact.OfStore> facts, Fact.Committing written) {
     List<File> files = new ArrayList<>();
     files.add(new File(StorePaths.pending(written.directory()), written.metadata()));
-    for (Fact.OfStore fact : facts) {
-      if (fact instanceof Fact.InJournal appended && appended.id().equals(written.id())) {
-        files.add(new File(StorePaths.journals(DIRECTORY) + "/" + written.id(), appended.record()));
-      }
-    }
     boolean completed = facts.contains(new Fact.Completed(written.id()));
-    if (!completed || facts.contains(new Fact.Discardable(written.id()))) {
+    if (!completed
+        || facts.contains(new Fact.InSegments(written.id()))
+        || facts.contains(new Fact.Discardable(written.id()))) {
       File last = files.get(files.size() - 1);
       files.add(new File(last.path(), last.content().substring(0, written.metadata().size() / 2)));
       files.add(File.NONE);
@@ -119,7 +142,7 @@ final class StoreContents {
   /** Returns the restore point and the completed savepoints, if all allowed writes are done. */
   static List<Recovery.Stored> adoptable(World world) {
     List<File> files = new ArrayList<>();
-    for (List<File> one : alternatives(world.all(Fact.OfStore.class), ByteString.EMPTY)) {
+    for (List<File> one : alternatives(world.all(Fact.OfStore.class))) {
       File last = one.get(one.size() - 1);
       files.add(last.equals(File.NONE) ? one.get(0) : last);
     }

@@ -32,7 +32,7 @@ final class Tasks {
         moves.add(
             Move.of(
                 PROGRESS,
-                () -> Agents.taken(world.plus(next), next),
+                () -> Agents.taken(mayStoreAck(world.plus(next), next), next),
                 "task %s of attempt %s takes its snapshot for checkpoint %s",
                 next.task(),
                 requested.attempt(),
@@ -65,6 +65,18 @@ final class Tasks {
               newest.attempt(),
               newest.id()));
     }
+  }
+
+  /** From now on, the store may have the snapshot's ack at any time, even after an abort. */
+  private static World mayStoreAck(World world, Snapshot snapshot) {
+    for (Fact.StoresAcks storing : world.all(Fact.StoresAcks.class)) {
+      if (storing.id().equals(snapshot.of().id())) {
+        SnapshotHandle handle =
+            Store.handle(snapshot, snapshot.task() == 0 ? snapshot.of().reusable() : null, false);
+        return world.plus(StoreContents.storedAck(storing, snapshot.task(), handle));
+      }
+    }
+    return world;
   }
 
   /** Returns the snapshot that the barrier causes next, or null if it cannot move on now. */

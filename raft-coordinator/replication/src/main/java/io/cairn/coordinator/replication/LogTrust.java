@@ -1,10 +1,18 @@
 package io.cairn.coordinator.replication;
 
+import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.state.StateMachine;
+import io.cairn.coordinator.state.event.Batch;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
+import io.cairn.coordinator.state.event.OldLogEvent;
 import io.cairn.coordinator.state.event.VersionEvent;
+import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Outcome;
+import io.cairn.coordinator.state.model.StopMode;
+import io.cairn.coordinator.state.rules.checkpoints.ReservationRules;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -80,12 +88,46 @@ public final class LogTrust {
     level.set(Level.DOUBTED);
   }
 
-  /** Proposes events, unless they might allocate an id that lost entries have used. */
+  /**
+   * Proposes events, unless they might allocate an id that lost entries have used, or abort a
+   * checkpoint that lost entries have completed.
+   */
   public CompletableFuture<List<Outcome>> guard(
-      List<Event> events, Supplier<CompletableFuture<List<Outcome>>> propose) {
-    return isGranted() || events.stream().noneMatch(LogTrust::allocatesId)
+      ClusterState state, List<Event> events, Supplier<CompletableFuture<List<Outcome>>> propose) {
+    return isGranted()
+            || (events.stream().noneMatch(LogTrust::allocatesId)
+                && !abortsStoredAcks(state, events))
         ? propose.get()
         : CompletableFuture.failedFuture(
             new NotLeaderException("the leader has not compared its log with the blob store yet"));
+  }
+
+  /** A user can always cancel a job, and the adoption reads the store itself. */
+  private static boolean abortsStoredAcks(ClusterState state, List<Event> events) {
+    if (events.stream()
+        .anyMatch(
+            event ->
+                event instanceof OldLogEvent
+                    || (event instanceof JobEvent.StopJob stop
+                        && stop.mode() == StopMode.CANCEL))) {
+      return false;
+    }
+    ClusterState after = null;
+    for (JobState job : state.jobs().values()) {
+      for (CheckpointState open : ReservationRules.withReservedBegun(state, job).unfinished()) {
+        if (open.context().storesAcks() && open.status().wantsAcks()) {
+          after =
+              after == null
+                  ? StateMachine.apply(state, new Batch(0, state.wallMillis(), events)).next()
+                  : after;
+          JobState later = after.job(job.id());
+          CheckpointState decided = later == null ? null : later.checkpoint(open.id());
+          if (decided != null && decided.abort() != null) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
   }
 }

@@ -95,7 +95,7 @@ public final class SuspendableLeader implements ReplicatedState {
   public CompletableFuture<List<Outcome>> propose(Term term, List<Event> events) {
     return suspended
         ? CompletableFuture.failedFuture(new NotLeaderException(selfId + " must not lead now"))
-        : trust.guard(events, () -> replica.propose(term, events));
+        : trust.guard(replica.state(), events, () -> replica.propose(term, events));
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.cairn.coordinator.progress.FailingJob;
 import io.cairn.coordinator.progress.OpeningTasks;
 import io.cairn.coordinator.progress.ShownNames;
 import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.GivenUp;
 import io.cairn.coordinator.protocol.value.HashedMap;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.graph.OperatorChains;
@@ -225,9 +226,16 @@ final class JobJson {
     if (job.status() == JobStatus.HELD) {
       return OldLogRules.holds(job) ? OldLogRules.REMEDY : HoldRules.remedy(job);
     }
-    return state != null && Slots.isWaitingForThem(state, job)
-        ? Slots.lack(state, job, job.spec().graph())
-        : null;
+    if (state != null && Slots.isWaitingForThem(state, job)) {
+      return Slots.lack(state, job, job.spec().graph());
+    }
+    List<GivenUp> unmarked =
+        job.status() == JobStatus.RESTARTING ? GivenUp.of(job.checkpoints()) : List.of();
+    return unmarked.isEmpty()
+        ? null
+        : "the blob store must first record that checkpoint "
+            + unmarked.get(0).last()
+            + " was given up";
   }
 
   private static boolean waits(JobState job) {

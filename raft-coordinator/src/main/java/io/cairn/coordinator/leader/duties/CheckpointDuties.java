@@ -22,6 +22,8 @@ import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.Pace;
 import io.cairn.coordinator.state.model.PathStep;
 import io.cairn.coordinator.state.model.PendingStop;
+import io.cairn.coordinator.state.rules.checkpoints.FrequentCheckpoints;
+import io.cairn.coordinator.state.rules.checkpoints.ReservationRules;
 import io.cairn.coordinator.state.setting.CheckpointSchedule;
 import io.cairn.coordinator.state.setting.JobSettings;
 import io.cairn.coordinator.state.setting.Setting;
@@ -38,6 +40,12 @@ public final class CheckpointDuties {
    * policy allows a shorter one.
    */
   public static final long MIN_RETRY_MILLIS = 1_000;
+
+  /**
+   * The agents begin a reserved checkpoint. If the log shows nothing of it after this time, the
+   * leader does.
+   */
+  static final long RESERVED_PATIENCE_MILLIS = 500;
 
   private CheckpointDuties() {}
 
@@ -58,6 +66,10 @@ public final class CheckpointDuties {
               timedOut(plan, job, open, plan.memory().failures().get(writing))));
     } else if (job.status() == JobStatus.SALVAGING && !committing) {
       endSalvage(plan, job, open);
+    } else if (committing && FrequentCheckpoints.needsNoFile(plan.view().state(), job, open)) {
+      plan.offer(
+          new Action.Propose(
+              writing, CheckpointEvent.MetadataDurable.inSegments(job.id(), open.id())));
     } else if (committing) {
       plan.offer(new Action.WritePending(writing, job.id(), open.id()));
     }
@@ -145,7 +157,11 @@ public final class CheckpointDuties {
       if (!ChangeDuties.requestCut(plan, job)
           && job.schedule().mode() == CheckpointSchedule.Mode.ON
           && job.unfinishedProgress() < job.policy().concurrency()) {
-        request(plan, job, CheckpointKind.PERIODIC, periodicDueMillis(plan.view(), job));
+        long due =
+            job.checkpoints().reserved().isNone()
+                ? periodicDueMillis(plan.view(), job)
+                : ReservationRules.dueElapsedMillis(job) + RESERVED_PATIENCE_MILLIS;
+        request(plan, job, CheckpointKind.PERIODIC, due);
       }
     } else if (job.status() == JobStatus.STOPPING
         && job.unfinished().isEmpty()
@@ -168,7 +184,8 @@ public final class CheckpointDuties {
       plan.offer(
           new Action.Propose(
               ActionKey.of(ActionKey.Kind.REQUEST, job.id()),
-              new CheckpointEvent.CheckpointRequest(job.id(), kind, "", false, "", "", interval)));
+              new CheckpointEvent.CheckpointRequest(
+                  job.id(), kind, "", false, "", "", interval, false)));
     }
   }
 

@@ -8,22 +8,29 @@ import io.cairn.coordinator.leader.plan.LeaderView;
 import io.cairn.coordinator.leader.plan.Plan;
 import io.cairn.coordinator.leader.sickness.Examiner;
 import io.cairn.coordinator.leader.sickness.HealthBoard;
+import io.cairn.coordinator.leader.store.FileDuties;
 import io.cairn.coordinator.leader.store.RefusedDeletions;
 import io.cairn.coordinator.leader.store.StoreWork;
+import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.CheckpointStatus;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.event.CheckpointEvent;
+import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.HealthEvent;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Outcome;
-import io.cairn.coordinator.store.JobJournal;
+import io.cairn.coordinator.state.rules.checkpoints.FrequentCheckpoints;
+import io.cairn.coordinator.state.value.JobId;
 import io.cairn.process.Futures;
 import io.cairn.process.logging.LogFields;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,8 +57,12 @@ public final class LeaderTerm implements Action.Cases<CompletableFuture<List<Out
   private final LeadershipTransfers transfers;
   private final Mailbox mailbox;
   private final OldLogCheck oldLog;
-  private final JournalDuties journals;
+
   private LeaderMemory memory = LeaderMemory.EMPTY;
+
+  /** For each job, the highest id that this leader or a former one may have published. */
+  private final Map<JobId, CheckpointId> lastWithFile = new HashMap<>();
+
   private long leaseMillis;
   private boolean hasReachedAgents;
   private ClusterState planned = ClusterState.empty();
@@ -85,7 +96,6 @@ public final class LeaderTerm implements Action.Cases<CompletableFuture<List<Out
     this.transfers = transfers;
     this.mailbox = mailbox;
     this.oldLog = new OldLogCheck(term, replicated, work, mailbox);
-    this.journals = new JournalDuties(term, work, mailbox);
   }
 
   Term term() {
@@ -95,7 +105,6 @@ public final class LeaderTerm implements Action.Cases<CompletableFuture<List<Out
   /** Ends this term. */
   void stop() {
     stopped = true;
-    journals.stop();
   }
 
   /** Returns the length of the agents' lease at the last step. */
@@ -109,11 +118,6 @@ public final class LeaderTerm implements Action.Cases<CompletableFuture<List<Out
    */
   public long step(LeaderLoop.Latest latest) {
     keepHouse(latest.state());
-    // A state that was applied after the end of the term must not decide which journals go.
-    if (oldLog.isCurrent(latest.state())
-        && replicated.leadership().readyTerm().equals(Optional.of(term))) {
-      memory = journals.step(latest.state(), memory, views.nowMillis());
-    }
     LeaderView seen = views.look(latest, transfers.mayTry());
     leaseMillis = seen.leaseMillis();
     LeaderView judged = seen.with(examiner.update(seen));
@@ -125,6 +129,9 @@ public final class LeaderTerm implements Action.Cases<CompletableFuture<List<Out
     memory = memory.withGraces(view);
     Plan plan = Reconciler.plan(view, memory);
     planned = view.state();
+    for (JobState job : planned.jobs().values()) {
+      lastWithFile.putIfAbsent(job.id(), job.lastCheckpoint());
+    }
     for (Action action : plan.actions()) {
       if (!oldLog.holdsBack(planned, action)) {
         begin(action);
@@ -171,6 +178,7 @@ public final class LeaderTerm implements Action.Cases<CompletableFuture<List<Out
     long now = views.nowMillis();
     if (now - lastHousekeepingMillis >= HOUSEKEEPING_MILLIS) {
       lastHousekeepingMillis = now;
+      lastWithFile.keySet().removeIf(job -> state.job(job) == null);
       memory =
           memory
               .withoutOldFailures(now)
@@ -195,6 +203,13 @@ public final class LeaderTerm implements Action.Cases<CompletableFuture<List<Out
     } else if (action.event() instanceof HealthEvent.ExclusionServed served) {
       log.info("readmitting agent {}", served.agent());
     }
+    if (action.event() instanceof CheckpointEvent.CheckpointRequest request
+        && request.kind() == CheckpointKind.PERIODIC) {
+      JobState job = planned.existing(request.job());
+      if (FrequentCheckpoints.mayStoreAcks(planned, job) && work.paysToStoreAcks(job)) {
+        return entries.propose(request.storingAcks());
+      }
+    }
     return entries.propose(action.event());
   }
 
@@ -206,53 +221,40 @@ public final class LeaderTerm implements Action.Cases<CompletableFuture<List<Out
   @Override
   public CompletableFuture<List<Outcome>> writePending(Action.WritePending action) {
     ClusterState state = planned;
-    JobJournal journal = journals.of(state, action.job());
     return oldLog
         .before(state.existing(action.job()), List.of(action.checkpoint()))
         .thenCompose(
-            current ->
-                work.writePending(state, action.job(), action.checkpoint(), this::leads, journal))
-        .thenCompose(
-            durable -> {
-              if (journal != null && journal.isOnlyHere(action.checkpoint())) {
-                mailbox.post(() -> appended(action));
-              }
-              return entries.propose(durable);
-            });
-  }
-
-  private void appended(Action.WritePending action) {
-    if (!stopped) {
-      memory = journals.appended(memory, action.job(), action.checkpoint(), views.nowMillis());
-    }
+            current -> work.writePending(state, action.job(), action.checkpoint(), this::leads))
+        .thenCompose(entries::propose);
   }
 
   @Override
   public CompletableFuture<List<Outcome>> publish(Action.Publish action) {
-    return work.publish(
-            planned,
-            action.job(),
-            action.checkpoint(),
-            this::leads,
-            journals.of(planned, action.job()))
+    lastWithFile.merge(
+        action.job(), action.checkpoint(), BinaryOperator.maxBy(CheckpointId::compareTo));
+    return work.publish(planned, action.job(), action.checkpoint(), this::leads)
         .thenApply(done -> List.of());
   }
 
   @Override
   public CompletableFuture<List<Outcome>> delete(Action.Delete action) {
     ClusterState state = planned;
-    JobJournal journal = journals.of(state, action.job());
+    CheckpointId withFile = lastWithFile.getOrDefault(action.job(), CheckpointId.NONE);
+    Event deleted =
+        new CheckpointEvent.FilesDeleted(action.job(), action.segments(), action.checkpoints());
     return oldLog
         .before(state.existing(action.job()), action.checkpoints())
-        .thenCompose(current -> work.delete(state, action, journal))
+        .thenCompose(current -> work.delete(state, action, withFile))
         .whenComplete(
             (done, error) ->
                 deletions.ended(action.job(), error == null ? null : Futures.unwrap(error)))
+        // The job's next deletion waits for this event, so a backlog must not wait for another
+        // entry.
         .thenCompose(
             done ->
-                entries.proposeLater(
-                    new CheckpointEvent.FilesDeleted(
-                        action.job(), action.segments(), action.checkpoints())));
+                FileDuties.isFull(action)
+                    ? entries.propose(deleted)
+                    : entries.proposeLater(deleted));
   }
 
   @Override

@@ -96,8 +96,7 @@ final class OldLogCheck {
         .thenCompose(
             evidence -> {
               if (evidence.isEmpty()) {
-                replicated.trust().grant();
-                return CompletableFuture.completedFuture(null);
+                return logStoredAcks().thenRun(replicated.trust()::grant);
               }
               ClusterState state = replicated.state();
               if (!state.hasLevel(RuleLevel.OLD_LOGS) || state.oldLog() != null) {
@@ -108,6 +107,19 @@ final class OldLogCheck {
               return propose(new OldLogEvent.OldLogFound(evidence.get()))
                   .thenRun(
                       () -> log.error("the log is older than the blob store: {}", evidence.get()));
+            });
+  }
+
+  private CompletableFuture<Void> logStoredAcks() {
+    return work.search(replicated::state, NewerCheckpoints::storedAcks)
+        .thenCompose(
+            events -> {
+              // One entry for each event is within the limits of any job.
+              CompletableFuture<?> logged = CompletableFuture.completedFuture(null);
+              for (Event event : events) {
+                logged = logged.thenCompose(before -> replicated.propose(term, List.of(event)));
+              }
+              return logged.thenRun(() -> {});
             });
   }
 

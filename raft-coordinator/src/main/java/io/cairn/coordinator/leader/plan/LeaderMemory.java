@@ -19,8 +19,7 @@ import org.pcollections.PSet;
  * @param underWay the leader's actions, such as writing or deleting a file, that have begun and not
  *     ended
  * @param failures the actions that failed and will be retried
- * @param published the completed checkpoints whose {@code _metadata} file is known to exist, or is
- *     not due because they are in a journal
+ * @param published the completed checkpoints whose {@code _metadata} file is known to exist
  * @param graces for each job with a short interval, the files that are next to be deleted
  * @param marked for each job that waits for its attempt, what the store shows as given up
  */

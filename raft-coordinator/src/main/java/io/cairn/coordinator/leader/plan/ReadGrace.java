@@ -7,6 +7,7 @@ import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.model.History;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
+import io.cairn.coordinator.state.rules.checkpoints.FrequentCheckpoints;
 import io.cairn.coordinator.state.setting.CheckpointSchedule;
 import io.cairn.coordinator.state.value.JobId;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ public record ReadGrace(long endElapsedMillis, CheckpointId upTo, SegmentSet seg
   public static final long MILLIS = 2_000;
 
   /** Jobs with a longer interval have no grace. */
-  public static final long LONGEST_INTERVAL_MILLIS = 100;
+  public static final long LONGEST_INTERVAL_MILLIS = FrequentCheckpoints.MAX_INTERVAL_MILLIS;
 
   /** Returns the grace of each job that has one now, given those of the last plan. */
   static Map<JobId, ReadGrace> renewed(Map<JobId, ReadGrace> last, LeaderView view) {

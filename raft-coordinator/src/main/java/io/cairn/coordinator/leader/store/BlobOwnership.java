@@ -70,15 +70,7 @@ public final class BlobOwnership {
    * @throws IOException if the owner cannot be determined now
    */
   public void check(ClusterState state) throws IOException {
-    check(state.clusterId(), state, remembered);
-  }
-
-  /**
-   * Works like {@link #check(ClusterState)}, but reads the file well before the cached owner
-   * expires.
-   */
-  void checkEarly(ClusterState state) throws IOException {
-    check(state.clusterId(), state, remembered.dividedBy(2));
+    check(state.clusterId(), state);
   }
 
   /**
@@ -88,13 +80,15 @@ public final class BlobOwnership {
    * @throws IOException if the owner cannot be determined now
    */
   public void check(String clusterId) throws IOException {
-    check(clusterId, ClusterState.empty(), remembered);
+    check(clusterId, ClusterState.empty());
   }
 
-  private void check(String clusterId, ClusterState state, Duration maxAge) throws IOException {
+  private void check(String clusterId, ClusterState state) throws IOException {
     long now = nanoClock.getAsLong();
     Found last = found;
-    if (last != null && last.owner().equals(clusterId) && now - last.nanos() < maxAge.toNanos()) {
+    if (last != null
+        && last.owner().equals(clusterId)
+        && now - last.nanos() < remembered.toNanos()) {
       return;
     }
     String owner = StoreOwner.read(store);

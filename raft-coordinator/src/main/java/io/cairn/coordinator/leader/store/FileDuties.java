@@ -9,6 +9,7 @@ import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.rules.checkpoints.FrequentCheckpoints;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,7 +31,19 @@ public final class FileDuties {
 
   static final int MAX_CHECKPOINTS_AT_ONCE = 256;
 
+  /**
+   * Frequent checkpoints get no metadata files until none has completed for four times their
+   * longest interval.
+   */
+  static final long PAUSE_MILLIS = 4 * FrequentCheckpoints.MAX_INTERVAL_MILLIS;
+
   private FileDuties() {}
+
+  /** Returns whether a deletion has reached its limit, so that more files may be waiting. */
+  public static boolean isFull(Action.Delete deletion) {
+    return deletion.segments().size() == MAX_SEGMENTS_AT_ONCE
+        || deletion.checkpoints().size() == MAX_CHECKPOINTS_AT_ONCE;
+  }
 
   public static void plan(Plan.Builder plan, JobState job) {
     publish(plan, job);
@@ -44,7 +57,16 @@ public final class FileDuties {
         return;
       }
     }
+    CheckpointState newest = job.checkpoint(job.newestCompleted());
+    boolean goOn =
+        newest != null
+            && newest.completedInSegments()
+            && FrequentCheckpoints.goOn(plan.view().state(), job)
+            && !plan.isDue(newest.endedElapsedMillis() + PAUSE_MILLIS);
     for (int i = completed.size() - 1; i >= 0; i--) {
+      if (goOn && completed.get(i).completedInSegments()) {
+        continue;
+      }
       CheckpointId id = completed.get(i).id();
       boolean known = plan.memory().published().contains(new LeaderMemory.Checkpoint(job.id(), id));
       ActionKey key = ActionKey.of(ActionKey.Kind.PUBLISH, job.id(), id);

@@ -2,6 +2,7 @@ package io.cairn.coordinator.leader.store;
 
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.store.MetadataFiles;
@@ -65,11 +66,13 @@ final class MetadataRepair {
     String directory = StorePaths.checkpoint(job.id(), newest);
     String why = "";
     try {
-      why = defect(directory, newest);
+      why = defect(directory, MetadataCodec.stampOf(state, job.id(), newest.id()));
       if (!why.isEmpty() && isNeeded(job, newest)) {
         new BlobOwnership(store).check(state);
         files.replace(
-            directory, newest.metadata(), MetadataCodec.encode(state, job.id(), newest.id()));
+            directory,
+            MetadataCodec.stampOf(state, job.id(), newest.id()),
+            MetadataCodec.encode(state, job.id(), newest.id()));
         log.warn("{}; the file has been written again", why);
         losses.ofMetadata(job.id(), why, true);
       }
@@ -84,13 +87,13 @@ final class MetadataRepair {
   /**
    * Returns what is wrong with the file, or an empty string if it is sound or not yet published.
    */
-  private String defect(String directory, CheckpointState checkpoint) throws IOException {
+  private String defect(String directory, MetadataStamp stamp) throws IOException {
     String path = StorePaths.metadata(directory);
     try {
       if (!store.exists(path)) {
         return StoreReader.isGone(store, directory) ? FileReads.missing(path) : "";
       }
-      return files.matches(path, checkpoint.metadata()) ? "" : FileReads.damaged(path);
+      return files.matches(path, stamp) ? "" : FileReads.damaged(path);
     } catch (IOException e) {
       if (StoreTrouble.isDenial(e)) {
         return FileReads.denied(e);

@@ -3,11 +3,15 @@ package io.cairn.coordinator.leader.store;
 import io.cairn.coordinator.codec.StoredMetadata;
 import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.GivenUp;
+import io.cairn.coordinator.protocol.TaskAttempts;
 import io.cairn.coordinator.protocol.snapshot.Ack;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
+import io.cairn.coordinator.protocol.value.Attempt;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.CheckpointEvent;
+import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.OldLogEvent;
 import io.cairn.coordinator.state.event.OldLogEvent.AdoptedCheckpoint;
 import io.cairn.coordinator.state.event.OldLogEvent.DeletedCheckpoint;
@@ -16,6 +20,8 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.SavepointName;
+import io.cairn.coordinator.state.rules.checkpoints.ReportRules;
+import io.cairn.coordinator.state.rules.checkpoints.ReservationRules;
 import io.cairn.coordinator.state.rules.oldlog.AdoptionRules;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.store.DamagedMetadataException;
@@ -27,8 +33,10 @@ import io.cairn.storage.blob.StoreOwner;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -39,7 +47,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Metadata is written only after the log has all acks, and is published only after the log has
  * completed the checkpoint. A file that is ahead of a state which was read <em>after</em> it thus
- * proves that the log has lost entries. An instance serves one search, and its methods block.
+ * proves that the log has lost entries. Stored acks are ahead of the log all the time, but never by
+ * more than its reserved checkpoint. An instance serves one search, and its methods block.
  */
 public final class NewerCheckpoints {
 
@@ -88,14 +97,14 @@ public final class NewerCheckpoints {
                 .formatted(directory.id(), job));
       }
     }
-    // A journal or a mark says that these ids have ended, so they must not be given out again.
+    // The store shows that these ids have been used, so they must not be given out again.
     long last = reader.lastKnownId(StorePaths.job(job));
     List<GivenUp> givenUp = reader.givenUp(StorePaths.job(job));
     JobState known = state.get().job(job);
     if (known == null) {
       return Optional.empty();
     }
-    if (last > known.lastCheckpoint().value()) {
+    if (last > Math.max(known.lastCheckpoint().value(), known.checkpoints().reserved().value())) {
       return Optional.of(
           "the store knows checkpoint %d of %s, which the log lacks".formatted(last, job));
     }
@@ -131,12 +140,15 @@ public final class NewerCheckpoints {
       return AdoptionRules.isUnallocated(now, directory.job());
     }
     CheckpointState known = job.checkpoint(directory.id());
+    if (directory.id().equals(job.checkpoints().reserved())) {
+      return published;
+    }
     if (known == null) {
       // A job that has never run may have inherited ids, but has written no file.
       return directory.id().compareTo(job.lastCheckpoint()) > 0
           || (job.attempt() == null && !job.hasRequestedCheckpoints());
     }
-    return published ? !known.wasCompleted() : known.acks() < known.taskCount();
+    return published ? !known.wasCompleted() : !known.mayBeWholeInStore();
   }
 
   /**
@@ -176,7 +188,51 @@ public final class NewerCheckpoints {
     JobState job = state.get().job(id);
     return job != null
         && (!job.unfinished().isEmpty()
+            || mayHaveStoredAcksAhead(job)
             || (!job.hasRequestedCheckpoints() && !toAdopt(id).isEmpty()));
+  }
+
+  private static boolean mayHaveStoredAcksAhead(JobState job) {
+    return job.checkpoints().live().tailMap(job.newestCompleted(), false).values().stream()
+        .anyMatch(one -> one.context().storesAcks());
+  }
+
+  /**
+   * Returns the events that log the stored acks of each undecided checkpoint that is whole in the
+   * store. Lost entries may have completed it without any further trace, so it must not be aborted.
+   */
+  public List<Event> storedAcks() throws IOException {
+    List<Event> events = new ArrayList<>();
+    for (JobState known : state.get().jobs().values()) {
+      JobState job = ReservationRules.withReservedBegun(state.get(), known);
+      for (CheckpointState open : job.unfinished()) {
+        FoundCheckpoint found =
+            open.context().storesAcks() && open.status().wantsAcks()
+                ? read(new Directory(job.id(), open.id(), StorePaths.checkpoint(job.id(), open)))
+                : null;
+        if (found != null) {
+          events.add(new CheckpointEvent.CheckpointBegun(job.id(), open.id(), 0));
+          events.addAll(acksOf(job, open, found.metadata().handles()));
+        }
+      }
+    }
+    return events;
+  }
+
+  private static List<Event> acksOf(
+      JobState job, CheckpointState open, List<SnapshotHandle> handles) {
+    TaskAttempts runs = ReportRules.runs(job);
+    Map<Attempt, List<Ack>> bySender = new TreeMap<>();
+    for (int task = 0; task < handles.size(); task++) {
+      bySender
+          .computeIfAbsent(runs.began(open, task), sender -> new ArrayList<>())
+          .add(new Ack(task, handles.get(task), SnapshotStats.NONE));
+    }
+    List<Event> events = new ArrayList<>();
+    bySender.forEach(
+        (sender, acks) ->
+            events.add(new CheckpointEvent.AckRun(job.id(), sender, open.id(), acks)));
+    return events;
   }
 
   private List<AdoptedCheckpoint> toAdopt(JobId job) throws IOException {
@@ -204,7 +260,7 @@ public final class NewerCheckpoints {
   private boolean wasAborted(Directory directory) {
     JobState job = state.get().job(directory.job());
     CheckpointState known = job == null ? null : job.checkpoint(directory.id());
-    return known != null && known.abort() != null && !isAhead(directory, false);
+    return known != null && known.abort() != null && known.acks() == known.taskCount();
   }
 
   /**

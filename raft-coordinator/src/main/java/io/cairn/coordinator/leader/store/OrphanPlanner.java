@@ -131,12 +131,20 @@ final class OrphanPlanner {
       return file.length();
     }
     CheckpointId id = new CheckpointId(Long.parseLong(name.group(1)));
+    if (!id.isNone() && id.equals(job.checkpoints().reserved())) {
+      return 0;
+    }
     if (isUnknown(job, id)) {
       keep(file, "the log knows no checkpoint " + id + " of " + job.id());
       return 0;
     }
     CheckpointState checkpoint = job.checkpoint(id);
-    boolean running = checkpoint != null && checkpoint.status().isUnfinished();
+    // Stored acks must keep their data until the checkpoint is marked as given up.
+    boolean running =
+        checkpoint != null
+            && (checkpoint.status().isUnfinished()
+                || (checkpoint.status() == CheckpointStatus.ABORTED
+                    && checkpoint.context().storesAcks()));
     if (running || job.files().condemned().contains(path)) {
       return 0; // an ack may still name the segment, or the leader's regular cleanup is deleting it
     }

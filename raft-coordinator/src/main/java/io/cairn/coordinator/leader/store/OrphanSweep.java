@@ -210,7 +210,10 @@ public final class OrphanSweep implements AutoCloseable {
   }
 
   private OrphanPlan planOf(StoreListing listing, ClusterState after) throws IOException {
-    OrphanPlan plan = OrphanPlanner.plan(listing, after).plus(OutdatedMarks.plan(store, after));
+    OrphanPlan plan =
+        OrphanPlanner.plan(listing, after)
+            .plus(OutdatedMarks.plan(store, after))
+            .plus(OutdatedJournals.plan(store, after));
     return after.members().format() < SinceLevel.LIBRARIES
         ? plan
         : plan.plus(UnusedLibraries.plan(store, after));

@@ -3,16 +3,19 @@ package io.cairn.coordinator.leader.store;
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.leader.plan.Action;
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.GivenUp;
 import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
+import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
+import io.cairn.coordinator.protocol.snapshot.TaskProgress;
 import io.cairn.coordinator.protocol.value.CheckpointId;
-import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.state.event.CheckpointEvent;
+import io.cairn.coordinator.state.model.AttemptState;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.model.Placement;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.coordinator.store.JobJournal;
 import io.cairn.coordinator.store.MetadataFiles;
 import io.cairn.coordinator.store.StorePaths;
 import io.cairn.coordinator.store.StoreReader;
@@ -24,6 +27,7 @@ import io.cairn.storage.blob.ReplicatingStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +35,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Does the leader's work on the blob store. It writes a checkpoint's metadata under a temporary
@@ -42,65 +45,40 @@ import org.jspecify.annotations.Nullable;
  * bounded, because the leader never starts a piece of work again while it is still running.
  */
 public final class StoreWork implements AutoCloseable {
+  /** A metadata file costs as much as three segments on S3: two writes, and their deletions. */
+  private static final int MAX_FURTHER_WRITERS = 3;
+
   private final BlobStore store;
   private final MetadataFiles files;
   private final BlobOwnership ownership;
   private final StoreThreads threads;
-  private final LongSupplier nanoClock;
 
   public StoreWork(BlobStore store, StoreThreads threads, LongSupplier nanoClock) {
     this.store = store;
     this.threads = threads;
-    this.nanoClock = nanoClock;
+
     this.files = new MetadataFiles(store);
     this.ownership = BlobOwnership.remembering(store, nanoClock);
   }
 
-  /** Returns whether jobs may have journals, from this leader or from an earlier one. */
-  public boolean mayHaveJournals(ClusterState state) {
-    return state.hasLevel(SinceLevel.OPEN_FILES) && AppendingStore.mayAppend(store);
-  }
-
-  /** Returns a job's journal for one term. It has no file until the first append. */
-  public JobJournal newJournal(JobId job, Term term) {
-    return new JobJournal(store, job, term.value(), nanoClock);
-  }
-
   /**
-   * Calls {@link JobJournal#keepUp}. It also reads the store's owner, so that no checkpoint has to.
+   * Returns whether a job's frequent checkpoints should store their acks. An agent whose snapshots
+   * are all inline then writes a segment too. That is nearly free as an append. Otherwise each such
+   * agent creates a file, which pays only while they are few.
    */
-  public CompletableFuture<Boolean> keepUp(
-      ClusterState state, JobId job, JobJournal journal, boolean complete) {
-    return Futures.call(
-        threads.deleting(),
-        () -> {
-          ownership.checkEarly(state);
-          journal.keepUp(state.existing(job), complete);
-          return true;
-        });
-  }
-
-  /** Calls {@link JobJournal#retire}. */
-  public CompletableFuture<Boolean> retire(
-      ClusterState state, JobId job, JobJournal journal, Set<Long> published) {
-    return Futures.call(
-        threads.deleting(),
-        () -> {
-          ownership.check(state);
-          journal.retire(state.existing(job), published);
-          return true;
-        });
-  }
-
-  /** Closes a journal's file in the background. */
-  public void close(JobJournal journal) {
-    var unused =
-        Futures.call(
-            threads.deleting(),
-            () -> {
-              journal.close();
-              return true;
-            });
+  public boolean paysToStoreAcks(JobState job) {
+    CheckpointState newest = job.checkpoint(job.newestCompleted());
+    AttemptState attempt = job.attempt();
+    if (newest == null || attempt == null || attempt.placement().size() != newest.taskCount()) {
+      return false;
+    }
+    Set<Placement> writingNothing = new HashSet<>(attempt.placement());
+    for (TaskProgress row : newest.tasks().values()) {
+      if (row.handle() != null && row.handle().stateBytes() > SnapshotHandle.MAX_INLINE_BYTES) {
+        writingNothing.remove(attempt.placement().get(row.task()));
+      }
+    }
+    return writingNothing.size() <= MAX_FURTHER_WRITERS || AppendingStore.mayAppend(store);
   }
 
   /**
@@ -108,11 +86,7 @@ public final class StoreWork implements AutoCloseable {
    * whether this coordinator is still the leader of the term in which the write was planned.
    */
   public CompletableFuture<CheckpointEvent.MetadataDurable> writePending(
-      ClusterState state,
-      JobId job,
-      CheckpointId checkpoint,
-      BooleanSupplier leads,
-      @Nullable JobJournal journal) {
+      ClusterState state, JobId job, CheckpointId checkpoint, BooleanSupplier leads) {
     long begun = System.nanoTime();
     return Futures.call(
         threads.deciding(),
@@ -121,17 +95,10 @@ public final class StoreWork implements AutoCloseable {
           ownership.check(state);
           byte[] bytes = MetadataCodec.encode(state, job, checkpoint);
           requireLeads(leads);
-          JobState of = state.existing(job);
-          boolean lacksReplicas;
-          if (journal != null
-              && FrequentCheckpoints.includes(state.members().format(), of, of.existing(checkpoint))
-              && journal.append(of, checkpoint, bytes)) {
-            lacksReplicas = journal.lacksReplicas();
-          } else {
-            String directory = directory(state, job, checkpoint);
-            files.writePending(directory, bytes);
-            lacksReplicas = ReplicatingStore.lacksReplicas(store, StorePaths.pending(directory));
-          }
+          String directory = directory(state, job, checkpoint);
+          files.writePending(directory, bytes);
+          boolean lacksReplicas =
+              ReplicatingStore.lacksReplicas(store, StorePaths.pending(directory));
           Failpoint.BETWEEN_PENDING_AND_COMMIT.reached();
           MetadataStamp stamp = MetadataCodec.stampOf(bytes);
           return new CheckpointEvent.MetadataDurable(
@@ -164,16 +131,9 @@ public final class StoreWork implements AutoCloseable {
     return Futures.call(threads.deciding(), () -> search.in(new NewerCheckpoints(store, state)));
   }
 
-  /** Renames the pending metadata of a COMPLETED checkpoint. */
+  /** Gives a COMPLETED checkpoint its published metadata file. */
   public CompletableFuture<Boolean> publish(
-      ClusterState state,
-      JobId job,
-      CheckpointId checkpoint,
-      BooleanSupplier leads,
-      @Nullable JobJournal journal) {
-    if (journal != null) {
-      journal.forget(checkpoint);
-    }
+      ClusterState state, JobId job, CheckpointId checkpoint, BooleanSupplier leads) {
     return Futures.call(
         threads.publishing(),
         () -> {
@@ -182,19 +142,19 @@ public final class StoreWork implements AutoCloseable {
           requireLeads(leads);
           files.publish(
               directory(state, job, checkpoint),
-              state.existing(job).existing(checkpoint).metadata(),
+              MetadataCodec.stampOf(state, job, checkpoint),
               () -> metadataOf(state, job, checkpoint));
           Failpoint.AFTER_RENAME.reached();
           return true;
         });
   }
 
-  /** Builds the metadata again. That of an adopted checkpoint may be only in a journal. */
+  /** Builds the metadata again. That of an adopted checkpoint may be only in the store. */
   private byte[] metadataOf(ClusterState state, JobId job, CheckpointId checkpoint) {
     byte[] built = MetadataCodec.encode(state, job, checkpoint);
-    if (!mayHaveJournals(state)
-        || MetadataCodec.stampOf(built)
-            .equals(state.existing(job).existing(checkpoint).metadata())) {
+    CheckpointState completed = state.existing(job).existing(checkpoint);
+    if (completed.completedInSegments()
+        || MetadataCodec.stampOf(built).equals(completed.metadata())) {
       return built;
     }
     try {
@@ -208,9 +168,12 @@ public final class StoreWork implements AutoCloseable {
   /**
    * Deletes files that no checkpoint needs any more. The metadata files are deleted before the
    * files with snapshot data. What the job has given up is marked before that.
+   *
+   * @param lastWithFile no later checkpoint that has completed from its segments has a metadata
+   *     file
    */
   public CompletableFuture<Boolean> delete(
-      ClusterState state, Action.Delete what, @Nullable JobJournal journal) {
+      ClusterState state, Action.Delete what, CheckpointId lastWithFile) {
     return Futures.call(
         threads.deleting(),
         () -> {
@@ -220,11 +183,11 @@ public final class StoreWork implements AutoCloseable {
             mark(job);
           } catch (IOException e) {
             // A full store may take the marks only after the deletion.
-            deleteFiles(state, what, journal);
+            deleteFiles(state, what, lastWithFile);
             mark(job);
             return true;
           }
-          deleteFiles(state, what, journal);
+          deleteFiles(state, what, lastWithFile);
           return true;
         });
   }
@@ -240,34 +203,31 @@ public final class StoreWork implements AutoCloseable {
         });
   }
 
-  /** A job that has ended has no next attempt, and is to leave nothing behind. */
+  /**
+   * A job that has ended and keeps no segment has no acks to hide, and is to leave nothing behind.
+   */
   private void mark(JobState job) throws IOException {
-    if (!job.status().isEnded()) {
+    if (!job.status().isEnded() || !job.files().holders().isEmpty()) {
       for (GivenUp ids : GivenUp.of(job.checkpoints())) {
         files.mark(StorePaths.job(job.id()), ids);
       }
     }
   }
 
-  private void deleteFiles(ClusterState state, Action.Delete what, @Nullable JobJournal journal)
+  private void deleteFiles(ClusterState state, Action.Delete what, CheckpointId lastWithFile)
       throws IOException {
     JobState job = state.existing(what.job());
-    // A subsumed checkpoint does no harm while it is whole, so it can wait for the next record.
-    if (journal != null
-        && (!what.segments().isEmpty()
-            || what.checkpoints().stream().anyMatch(id -> !job.existing(id).wasCompleted()))) {
-      journal.recordEnded(job);
-    }
-    for (CheckpointId checkpoint : what.checkpoints()) {
-      if (journal != null
-          && journal.isOnlyHere(checkpoint)
-          && job.existing(checkpoint).wasCompleted()) {
-        journal.forget(checkpoint);
-        continue;
+    List<String> directories = new ArrayList<>();
+    for (CheckpointId id : what.checkpoints()) {
+      CheckpointState ended = job.existing(id);
+      if (ended.kind().isSavepoint()) {
+        files.deleteCheckpoint(directory(state, what.job(), id));
+      } else if (!ended.completedInSegments() || id.compareTo(lastWithFile) <= 0) {
+        directories.add(directory(state, what.job(), id));
       }
-      files.deleteCheckpoint(directory(state, what.job(), checkpoint));
-      Failpoint.DURING_DELETION.reached();
     }
+    files.deleteCheckpoints(directories);
+    Failpoint.DURING_DELETION.reachedIf(() -> !what.checkpoints().isEmpty());
     List<String> paths = new ArrayList<>();
     for (SegmentPath segment : what.segments()) {
       paths.add(StorePaths.segment(what.job(), segment));

@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a store that holds a cluster's checkpoints from an empty store or an old copy. It looks
- * only at the names of directories and at journals, and its methods block on the store.
+ * Tells a store that holds a cluster's checkpoints from an empty store or an old copy. It only
+ * lists checkpoints, and its methods block on the store.
  */
 final class StoredCheckpoints {
   private StoredCheckpoints() {}

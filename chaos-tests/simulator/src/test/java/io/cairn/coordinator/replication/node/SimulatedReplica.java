@@ -220,7 +220,7 @@ public final class SimulatedReplica implements ReplicatedState {
 
   @Override
   public CompletableFuture<List<Outcome>> propose(Term term, List<Event> events) {
-    return trust.guard(events, () -> proposeNow(term, events));
+    return trust.guard(state(), events, () -> proposeNow(term, events));
   }
 
   @Override

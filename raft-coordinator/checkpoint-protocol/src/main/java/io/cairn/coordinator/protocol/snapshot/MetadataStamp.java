@@ -9,4 +9,10 @@ package io.cairn.coordinator.protocol.snapshot;
 public record MetadataStamp(long length, int crc32c) {
   /** The stamp of a checkpoint that has not completed. */
   public static final MetadataStamp NONE = new MetadataStamp(0, 0);
+
+  /**
+   * The stamp of a checkpoint that has completed without a file, because its segments hold its
+   * acks.
+   */
+  public static final MetadataStamp IN_SEGMENTS = new MetadataStamp(1, 1);
 }

@@ -23,6 +23,8 @@ import java.util.Arrays;
  *     should keep
  * @param heldMillis the part of the local snapshot before the task passed the barrier on. It is not
  *     part of the hash, and its sum has no meaning.
+ * @param storedAcks 1 if the ack is in a segment, or else 0
+ * @param idleTasks 1 if nothing has happened at the task that needs a further checkpoint, or else 0
  */
 public record SnapshotStats(
     long alignMillis,
@@ -33,7 +35,9 @@ public record SnapshotStats(
     long costMicros,
     long barrierMillis,
     long underReplicatedFiles,
-    long heldMillis) {
+    long heldMillis,
+    long storedAcks,
+    long idleTasks) {
   /** The number of metrics. */
   public static final int COUNT = SnapshotStats.class.getRecordComponents().length;
 
@@ -47,7 +51,7 @@ public record SnapshotStats(
   public static final SnapshotStats NONE = of();
 
   /** The value that counts one file which lacks replicas, and nothing else. */
-  public static final SnapshotStats LACKING_FILE = new SnapshotStats(0, 0, 0, 0, 0, 0, 0, 1, 0);
+  public static final SnapshotStats LACKING_FILE = of(0, 0, 0, 0, 0, 0, 0, 1);
 
   /** Raises negative values to 0. */
   public SnapshotStats {
@@ -60,6 +64,8 @@ public record SnapshotStats(
     barrierMillis = Math.max(0, barrierMillis);
     underReplicatedFiles = Math.max(0, underReplicatedFiles);
     heldMillis = Math.max(0, heldMillis);
+    storedAcks = Math.max(0, storedAcks);
+    idleTasks = Math.max(0, idleTasks);
   }
 
   /** Creates an instance from values in the order of the components. Missing values are 0. */

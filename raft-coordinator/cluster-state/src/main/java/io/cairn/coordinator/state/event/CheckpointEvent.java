@@ -5,6 +5,7 @@ import io.cairn.coordinator.protocol.AbortCause;
 import io.cairn.coordinator.protocol.AbortReason;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.snapshot.Ack;
+import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
@@ -26,6 +27,8 @@ public sealed interface CheckpointEvent extends Event {
    *
    * @param goalIntervalMillis the interval that the leader has chosen for the job's commit goal, or
    *     0 if it has chosen none
+   * @param storesAcks whether the agents are to write their acks into their segments, if the
+   *     checkpoint is still a frequent one
    */
   @Field(7)
   record CheckpointRequest(
@@ -35,7 +38,8 @@ public sealed interface CheckpointEvent extends Event {
       @Field(4) boolean full,
       @Field(5) String name,
       @Field(6) String who,
-      @Field(value = 7, level = SinceLevel.CRITICAL_PATHS) long goalIntervalMillis)
+      @Field(value = 7, level = SinceLevel.CRITICAL_PATHS) long goalIntervalMillis,
+      @Field(value = 8, level = SinceLevel.STORED_ACKS) boolean storesAcks)
       implements CheckpointEvent, OfJob {
     public CheckpointRequest {
       Text.asked(requestId, who);
@@ -51,7 +55,12 @@ public sealed interface CheckpointEvent extends Event {
     /** Requests a checkpoint, and leaves the interval as it is. */
     public CheckpointRequest(
         JobId job, CheckpointKind kind, String requestId, boolean full, String name, String who) {
-      this(job, kind, requestId, full, name, who, 0);
+      this(job, kind, requestId, full, name, who, 0, false);
+    }
+
+    /** Returns the same request for a checkpoint that stores its acks. */
+    public CheckpointRequest storingAcks() {
+      return new CheckpointRequest(job, kind, requestId, full, name, who, goalIntervalMillis, true);
     }
 
     /** Requests an incremental checkpoint that is not a savepoint. */
@@ -59,6 +68,16 @@ public sealed interface CheckpointEvent extends Event {
       this(job, kind, requestId, false, "", "");
     }
   }
+
+  /**
+   * The job's reserved checkpoint has begun. The leader logs this with the first reports about it.
+   *
+   * @param goalIntervalMillis as in a {@link CheckpointRequest}
+   */
+  @Field(value = 85, level = SinceLevel.STORED_ACKS)
+  record CheckpointBegun(
+      @Field(1) JobId job, @Field(2) CheckpointId checkpoint, @Field(3) long goalIntervalMillis)
+      implements CheckpointEvent, OfJob {}
 
   /** An event that carries one or more acks for one checkpoint. */
   sealed interface Acked extends CheckpointEvent, OfJob {
@@ -114,6 +133,14 @@ public sealed interface CheckpointEvent extends Event {
     /** Creates the event for a file that has all its replicas. */
     public MetadataDurable(JobId job, CheckpointId checkpoint, long length, int crc32c) {
       this(job, checkpoint, length, crc32c, false, 0);
+    }
+
+    /**
+     * Creates the event for a checkpoint that needs no file, because its segments hold its acks.
+     */
+    public static MetadataDurable inSegments(JobId job, CheckpointId checkpoint) {
+      MetadataStamp stamp = MetadataStamp.IN_SEGMENTS;
+      return new MetadataDurable(job, checkpoint, stamp.length(), stamp.crc32c());
     }
   }
 

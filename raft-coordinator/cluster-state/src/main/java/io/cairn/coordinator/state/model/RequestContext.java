@@ -19,24 +19,31 @@ import org.jspecify.annotations.Nullable;
  * @param settings the job's settings; null if they were those of the job's specification
  * @param servesRestarts whether this is a SAVEPOINT from which the job restarts as long as it has
  *     no newer checkpoint
+ * @param storesAcks whether the agents write their acks into their segments
  * @param lastSteps what was measured later, which is not in the metadata
  */
 public record RequestContext(
     CounterFloors floors,
     @Nullable JobSettings settings,
     boolean servesRestarts,
+    boolean storesAcks,
     LastSteps lastSteps)
     implements CheckpointState.Context {
 
   /** Creates the context of a checkpoint whose last steps have not been measured. */
   public RequestContext(
       CounterFloors floors, @Nullable JobSettings settings, boolean servesRestarts) {
-    this(floors, settings, servesRestarts, LastSteps.NONE);
+    this(floors, settings, servesRestarts, false, LastSteps.NONE);
   }
 
   /** Returns a copy with other times. */
   public RequestContext with(LastSteps measured) {
-    return new RequestContext(floors, settings, servesRestarts, measured);
+    return new RequestContext(floors, settings, servesRestarts, storesAcks, measured);
+  }
+
+  /** Returns a copy for a checkpoint that stores its acks. */
+  public RequestContext storingAcks() {
+    return new RequestContext(floors, settings, servesRestarts, true, lastSteps);
   }
 
   /** Returns the context of a checkpoint of this cluster. */
@@ -77,6 +84,12 @@ public record RequestContext(
     }
     if (servesRestarts) {
       hash.add("serves restarts");
+    }
+    if (storesAcks) {
+      hash.add("stores acks").add(tally.stats().storedAcks());
+    }
+    if (tally.stats().idleTasks() > 0) {
+      hash.add("idle").add(tally.stats().idleTasks());
     }
     if (of.lacksReplicas()) {
       hash.add("lacks replicas").add(tally.stats().underReplicatedFiles());

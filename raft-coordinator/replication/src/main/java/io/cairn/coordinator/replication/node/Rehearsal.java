@@ -67,6 +67,7 @@ final class Rehearsal {
     return !(event instanceof CheckpointEvent.Acked
         || event instanceof JobEvent.TaskStatusUpdate
         || event instanceof CheckpointEvent.SinkCommitted
+        || event instanceof CheckpointEvent.CheckpointBegun
         || event instanceof CheckpointEvent.MetadataDurable
         || event instanceof CheckpointEvent.FilesDeleted
         || (event instanceof CheckpointEvent.CheckpointRequest request

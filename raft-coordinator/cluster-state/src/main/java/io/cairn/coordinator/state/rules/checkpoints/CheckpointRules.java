@@ -39,7 +39,14 @@ public final class CheckpointRules {
   private CheckpointRules() {}
 
   public static Verdict request(ClusterState state, CheckpointEvent.CheckpointRequest event) {
-    JobState job = state.existing(event.job());
+    JobState asked = state.existing(event.job());
+    if (event.kind() == CheckpointKind.PERIODIC && !asked.checkpoints().reserved().isNone()) {
+      return ReservationRules.begun(
+          state,
+          new CheckpointEvent.CheckpointBegun(
+              asked.id(), asked.checkpoints().reserved(), event.goalIntervalMillis()));
+    }
+    JobState job = ReservationRules.withReservedBegun(state, asked);
     AttemptState attempt = job.attempt();
     String obstacle = obstacle(state, job, event.kind());
     if (attempt == null || obstacle != null) {
@@ -52,7 +59,11 @@ public final class CheckpointRules {
       }
     }
     CheckpointId id = job.lastCheckpoint().next();
-    CounterFloors floors = new CounterFloors(state.lastJob(), state.lastIncarnation());
+    RequestContext context = context(state, job, event.kind());
+    boolean storesAcks =
+        event.storesAcks()
+            && event.kind() == CheckpointKind.PERIODIC
+            && FrequentCheckpoints.mayStoreAcks(state, job);
     Command request =
         new Taking.Request(
             event.kind(),
@@ -61,21 +72,29 @@ public final class CheckpointRules {
             event.full() ? CheckpointId.NONE : job.continuesFrom(),
             state.wallMillis(),
             SavepointRules.info(job, event, id),
-            new RequestContext(
-                floors,
-                changedSettings(state, job),
-                event.kind() == CheckpointKind.SAVEPOINT
-                    && NewerSavepoints.serveRestarts(state, job)));
-    JobState next = relocatingIfDue(job, event.kind());
-    if (event.goalIntervalMillis() > 0) {
-      long goal = job.policy().get(Setting.COMMIT_GOAL_MILLIS);
-      next = next.withTimings(job.timings().withInterval(goal, event.goalIntervalMillis()));
-    }
+            storesAcks ? context.storingAcks() : context);
+    JobState next = withInterval(relocatingIfDue(job, event.kind()), event.goalIntervalMillis());
     if (event.kind().endsJob()) {
       next = next.withStatus(JobStatus.STOPPING);
     }
     StepResult step = ProtocolSteps.of(state, next, request);
     return Verdict.accepted(ProtocolSteps.take(state, next, step), step.next().lastId().value());
+  }
+
+  /** Returns what the metadata of a checkpoint that begins now says of the cluster and the job. */
+  static RequestContext context(ClusterState state, JobState job, CheckpointKind kind) {
+    return new RequestContext(
+        new CounterFloors(state.lastJob(), state.lastIncarnation()),
+        changedSettings(state, job),
+        kind == CheckpointKind.SAVEPOINT && NewerSavepoints.serveRestarts(state, job));
+  }
+
+  /** Records the interval that the leader has chosen for the job's commit goal, unless it is 0. */
+  static JobState withInterval(JobState job, long intervalMillis) {
+    long goal = job.policy().get(Setting.COMMIT_GOAL_MILLIS);
+    return intervalMillis > 0
+        ? job.withTimings(job.timings().withInterval(goal, intervalMillis))
+        : job;
   }
 
   /**

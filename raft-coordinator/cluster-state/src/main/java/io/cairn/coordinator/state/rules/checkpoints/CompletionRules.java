@@ -30,10 +30,16 @@ public final class CompletionRules {
     if (job == null) {
       return notCommitting(state, id);
     }
+    MetadataStamp stamp = new MetadataStamp(event.length(), event.crc32c());
+    CheckpointState open = job.checkpoint(id);
+    if (stamp.equals(MetadataStamp.IN_SEGMENTS)
+        && (open == null || !FrequentCheckpoints.needsNoFile(state, job, open))) {
+      return Verdict.ignored(state, "checkpoint " + id + " cannot complete without a file");
+    }
     Command complete =
         new Decision.Complete(
             id,
-            new MetadataStamp(event.length(), event.crc32c()),
+            stamp,
             event.lacksReplicas(),
             RetentionRules.of(state, job),
             "checkpoint " + id + " completed");

@@ -20,10 +20,12 @@ public final class MissingRules {
   private MissingRules() {}
 
   public static Verdict found(ClusterState state, CheckpointEvent.FilesMissing event) {
-    JobState job = state.job(event.job());
-    if (job == null) {
+    JobState known = state.job(event.job());
+    if (known == null) {
       return Verdict.ignored(state, "no " + event.job());
     }
+    // The agents may be building the reserved checkpoint on these files.
+    JobState job = ReservationRules.withReservedBegun(state, known);
     StepResult step = ProtocolSteps.of(state, job, new Cleanup.FilesMissing(event.segments()));
     if (step.refusal() != null) {
       return Verdict.ignored(state, "that is known");

@@ -85,7 +85,7 @@ public final class ReportRules {
    * Tells the protocol which run of each task counts. A failover region that kept running while
    * others restarted began in an older attempt than the one that takes the checkpoint.
    */
-  private static TaskAttempts runs(JobState job) {
+  public static TaskAttempts runs(JobState job) {
     AttemptState attempt = job.attempt();
     if (attempt == null || attempt.regions().isWhole()) {
       return TaskAttempts.WHOLE;
