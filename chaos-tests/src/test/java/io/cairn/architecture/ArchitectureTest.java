@@ -328,6 +328,9 @@ class ArchitectureTest {
             .resideInAPackage("io.cairn.coordinator..")
             .and()
             .doNotHaveSimpleName("SnapshotNeeds") // It asks how long a segment must be.
+            .and()
+            .haveNameNotMatching(
+                ".*\\.store\\.(AckSegments|StoredAcks).*") // They read the acks in segments.
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.cairn.storage.state..", "io.cairn.storage.snapshot.."),

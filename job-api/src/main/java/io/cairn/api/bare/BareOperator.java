@@ -162,6 +162,15 @@ public interface BareOperator {
     return BareStatus.NONE;
   }
 
+  /**
+   * Returns a number that changes whenever something happens that needs a checkpoint, such as a
+   * record. The operator must then be in a call, or call {@link BareContext#wake}. A job skips
+   * checkpoints while none of its numbers changes. A negative number prevents that.
+   */
+  default long activity() {
+    return -1;
+  }
+
   /** Returns the operator's sources and sinks. Any thread may call this method. */
   default List<BareEndpoint> endpoints() {
     return List.of();

@@ -13,6 +13,7 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.Pace;
+import io.cairn.coordinator.state.rules.checkpoints.IdleJobs;
 import io.cairn.coordinator.state.setting.CheckpointSchedule;
 import io.cairn.coordinator.state.setting.JobSettings;
 import io.cairn.coordinator.state.setting.Setting;
@@ -115,6 +116,7 @@ final class CheckpointAlarms {
             ? Pace.of(job, state.elapsedMillis()).everyMillis()
             : policy.get(Setting.INTERVAL_MILLIS);
     long rhythm = Math.max(interval, policy.get(Setting.MIN_PAUSE_MILLIS) + usualMillis);
+    rhythm = IdleJobs.wasIdle(job) ? Math.max(rhythm, IdleJobs.INTERVAL_MILLIS) : rhythm;
     return Math.max(AT_LEAST_MILLIS, INTERVALS * rhythm) + policy.get(Setting.JITTER_MILLIS);
   }
 

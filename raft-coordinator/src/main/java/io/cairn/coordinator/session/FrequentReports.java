@@ -9,6 +9,7 @@ import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
+import io.cairn.coordinator.state.rules.checkpoints.IdleJobs;
 import io.cairn.coordinator.state.setting.Setting;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.TaskPhase;
@@ -42,6 +43,11 @@ final class FrequentReports {
       JobState job = state.job(commit.job());
       CheckpointState committed = job == null ? null : job.checkpoint(commit.checkpoint());
       return committed != null && committed.completedInSegments();
+    }
+    if (event instanceof CheckpointEvent.TaskActive active) {
+      JobState job = state.job(active.job());
+      CheckpointState last = job == null ? null : job.checkpoint(job.lastCheckpoint());
+      return job != null && last != null && last.context().storesAcks() && !IdleJobs.isIdle(job);
     }
     Subject subject = Subject.of(event);
     boolean declines =
@@ -99,6 +105,9 @@ final class FrequentReports {
     static @Nullable Subject of(Event event) {
       if (event instanceof CheckpointEvent.Acked acked) {
         return new Subject(acked.job(), acked.checkpoint());
+      }
+      if (event instanceof CheckpointEvent.TaskActive active) {
+        return new Subject(active.job(), active.checkpoint());
       }
       return event instanceof JobEvent.TaskStatusUpdate status && status.phase().isOfCheckpoint()
           ? new Subject(status.job(), status.checkpoint())

@@ -16,6 +16,7 @@ import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.model.SavepointName;
 import io.cairn.coordinator.state.model.Upgrade;
 import io.cairn.coordinator.state.rules.checkpoints.FrequentCheckpoints;
+import io.cairn.coordinator.state.rules.checkpoints.IdleJobs;
 import io.cairn.coordinator.state.rules.checkpoints.ReservationRules;
 import io.cairn.coordinator.state.setting.JobSettings;
 import io.cairn.coordinator.state.setting.Setting;
@@ -47,6 +48,7 @@ final class JobViews {
             .setSettledCheckpoint(job.settled().value())
             .setCompletedCheckpoint(job.continuesFrom().value())
             .setDraining(job.draining() || hasStopped(job))
+            .setIdle(IdleJobs.isIdle(job))
             .setHalted(isHalted(job.status()));
     long cancellation = job.policy().get(Setting.CANCELLATION_TIMEOUT_MILLIS);
     if (cancellation != Setting.CANCELLATION_TIMEOUT_MILLIS.usual()) {

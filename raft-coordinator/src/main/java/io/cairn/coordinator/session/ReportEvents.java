@@ -16,6 +16,7 @@ import io.cairn.process.PrivateText;
 import io.cairn.protocol.v1.AgentReport;
 import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.protocol.v1.SinkCommitted;
+import io.cairn.protocol.v1.TaskActive;
 import io.cairn.protocol.v1.TaskStatusUpdate;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,11 @@ final class ReportEvents {
    * @throws IllegalArgumentException if a value is out of range, or if there are too many events
    */
   static List<Event> of(AgentReport report, boolean storeIsOut, int formatLevel) {
-    checkCount(report.getStatusesCount() + report.getAcksCount() + report.getCommitsCount());
+    checkCount(
+        report.getStatusesCount()
+            + report.getAcksCount()
+            + report.getCommitsCount()
+            + report.getActivityCount());
     List<Event> events = new ArrayList<>();
     for (TaskStatusUpdate status : report.getStatusesList()) {
       JobEvent.TaskStatusUpdate given = RecordCodec.decode(JobEvent.TaskStatusUpdate.class, status);
@@ -60,6 +65,9 @@ final class ReportEvents {
     }
     for (SinkCommitted commit : report.getCommitsList()) {
       events.add(RecordCodec.decode(CheckpointEvent.SinkCommitted.class, commit));
+    }
+    for (TaskActive active : report.getActivityList()) {
+      events.add(RecordCodec.decode(CheckpointEvent.TaskActive.class, active));
     }
     checkCount(Batch.count(events));
     return events;

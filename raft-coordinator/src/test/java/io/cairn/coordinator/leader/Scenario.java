@@ -22,6 +22,7 @@ import io.cairn.coordinator.leader.plan.Preparations;
 import io.cairn.coordinator.leader.sickness.Examiner;
 import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.CheckpointState;
+import io.cairn.coordinator.protocol.snapshot.Ack;
 import io.cairn.coordinator.protocol.snapshot.SegmentPath;
 import io.cairn.coordinator.protocol.snapshot.SnapshotHandle;
 import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
@@ -133,6 +134,37 @@ public final class Scenario {
     scenario.start();
     scenario.phase(TaskPhase.RUNNING, 0, 1, 2, 3);
     return scenario;
+  }
+
+  /**
+   * Returns a job with an interval of 20 ms, whose second checkpoint stores its acks and has begun.
+   */
+  public static Scenario frequent() {
+    Scenario scenario = running(policy(20, 5_000).with(Setting.RETAINED, 1));
+    scenario.checkpoint(CheckpointKind.PERIODIC);
+    scenario.apply(
+        new CheckpointEvent.CheckpointRequest(JOB, CheckpointKind.PERIODIC, "").storingAcks());
+    return scenario;
+  }
+
+  /** Returns the stored acks of some tasks. */
+  public Event storedAcks(long checkpoint, SnapshotStats stats, int... tasks) {
+    CheckpointId id = new CheckpointId(checkpoint);
+    SnapshotStats stored = stats.and(SnapshotStats.of(0, 0, 0, 0, 0, 0, 0, 0, 0, 1));
+    Attempt attempt = job().attemptNumber();
+    return new CheckpointEvent.AckRun(
+        JOB,
+        attempt,
+        id,
+        IntStream.of(tasks)
+            .mapToObj(task -> new Ack(task, handle(id, attempt, "a" + task), stored))
+            .toList());
+  }
+
+  public void completeFromAcks(long checkpoint, SnapshotStats stats) {
+    apply(new CheckpointEvent.CheckpointBegun(JOB, new CheckpointId(checkpoint), 0));
+    apply(storedAcks(checkpoint, stats, allTasks()));
+    apply(CheckpointEvent.MetadataDurable.inSegments(JOB, new CheckpointId(checkpoint)));
   }
 
   /**

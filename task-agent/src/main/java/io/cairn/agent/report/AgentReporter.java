@@ -12,6 +12,7 @@ import io.cairn.process.SafePhrases;
 import io.cairn.process.ShortLine;
 import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.protocol.v1.SinkCommitted;
+import io.cairn.protocol.v1.TaskActive;
 import io.cairn.protocol.v1.TaskPhase;
 import io.cairn.protocol.v1.TaskStatusUpdate;
 import java.nio.charset.StandardCharsets;
@@ -105,6 +106,12 @@ public final class AgentReporter implements SnapshotReports {
 
   void barrierTaken(HostedTask task, long checkpointId) {
     report(task, TaskPhase.TASK_PHASE_STARTED, checkpointId);
+  }
+
+  void active(HostedTask task, long checkpointId) {
+    session.accept(
+        new Report.Active(
+            TaskActive.newBuilder().setJobId(task.jobId()).setCheckpointId(checkpointId).build()));
   }
 
   void committed(HostedTask task, long checkpointId, long tookMillis) {

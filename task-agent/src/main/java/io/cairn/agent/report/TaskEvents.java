@@ -80,6 +80,11 @@ public final class TaskEvents implements TaskListener {
   }
 
   @Override
+  public void active(int task, long checkpointId) {
+    reporter.active(hosted(task), checkpointId);
+  }
+
+  @Override
   public void result(byte[] result) {
     results.accept(result);
   }

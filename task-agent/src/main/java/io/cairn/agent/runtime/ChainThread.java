@@ -341,7 +341,7 @@ final class ChainThread implements Runnable {
       processingSince = System.nanoTime();
       boolean open = reportIfOpen();
       machine.running();
-      process(machine, open);
+      process(machine, open, snapshotters);
       // User code may throw anything. Report the failure before closing the user code. Closing may
       // be slow, and meanwhile the neighbouring tasks would report their broken channels as the
       // cause.
@@ -369,16 +369,22 @@ final class ChainThread implements Runnable {
   }
 
   /** Runs the steps of the state machine until the thread is interrupted or a task fails. */
-  private void process(Machine machine, boolean openAtFirst) throws Exception {
+  private void process(Machine machine, boolean openAtFirst, List<Snapshotter> snapshotters)
+      throws Exception {
     ChainInbox inbox = tasks.inbox();
     ChainTurns turns = new ChainTurns(machine, inbox, System::nanoTime, System::currentTimeMillis);
     thread = Thread.currentThread();
     boolean open = openAtFirst;
     CommitWatch.OfChain sinks = services.commits().watch(tasks.tasks(), times, bareOperator());
+    IdleWatch idle =
+        IdleWatch.of(
+            machine, emitting, times, id -> services.listener().active(tasks.first().task(), id));
+    snapshotters.forEach(one -> one.idleBy(idle::isIdleAt));
     while (!Thread.currentThread().isInterrupted()) {
       finishedTurns.setOpaque(finishedTurns.getPlain() + 1);
       boolean more = turns.next();
       sinks.turnEnded(more);
+      idle.turnEnded();
       open = open || reportIfOpen();
       if (!more) {
         inbox.await(turns.untilNanos(), turns.barriersWanted(), machine.callShare());

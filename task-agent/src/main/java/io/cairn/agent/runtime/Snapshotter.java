@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +48,7 @@ final class Snapshotter implements TaskSnapshots {
   private final Consumer<TaskFailure> failures;
   private final int atOnce;
   private final CommitWatch commits;
+  private LongPredicate isIdleAt = checkpointId -> false;
   private long reachedNanos;
   private long heldNanos;
 
@@ -71,6 +73,11 @@ final class Snapshotter implements TaskSnapshots {
     this.failures = services.failures();
     this.atOnce = services.atOnce();
     this.commits = services.commits();
+  }
+
+  /** Sets who says at each barrier whether the task is idle. Without that, it never is. */
+  void idleBy(LongPredicate watch) {
+    isIdleAt = watch;
   }
 
   @Override
@@ -103,7 +110,14 @@ final class Snapshotter implements TaskSnapshots {
       long since = reachedNanos;
       long stoodNanos = System.nanoTime() - since;
       AtBarrier atBarrier =
-          new AtBarrier(checkpointId, alignment, since, heldNanos, stoodNanos, metrics);
+          new AtBarrier(
+              checkpointId,
+              alignment,
+              since,
+              heldNanos,
+              stoodNanos,
+              metrics,
+              isIdleAt.test(checkpointId) && alignment.inFlightBytes() == 0);
       localStages.execute(() -> finish(begun.get(), atBarrier, outside));
     }
   }
@@ -115,7 +129,8 @@ final class Snapshotter implements TaskSnapshots {
       long since,
       long heldNanos,
       long stoodNanos,
-      StateMetrics metrics) {}
+      StateMetrics metrics,
+      boolean idle) {}
 
   /** A complete snapshot, and the time that it has taken beside the task's thread. */
   private record Finished(
@@ -228,7 +243,8 @@ final class Snapshotter implements TaskSnapshots {
             new SnapshotCost(
                 atBarrier.stoodNanos() + finished.besideNanos(), atBarrier.stoodNanos(), atOnce),
             atBarrier.metrics(),
-            finished.recycler());
+            finished.recycler(),
+            atBarrier.idle());
     synchronized (reporting) {
       if (!waiting.remove(finished.local())) {
         return; // The task has been stopped.

@@ -44,6 +44,9 @@ public interface TaskListener {
    */
   void committed(int task, long checkpointId, long tookMillis);
 
+  /** Called when something happens at a task whose snapshot for this checkpoint was an idle one. */
+  default void active(int task, long checkpointId) {}
+
   /** Called when a task leaves bytes for the job's client. */
   default void result(byte[] result) {}
 

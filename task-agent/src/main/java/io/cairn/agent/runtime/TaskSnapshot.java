@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param cost the cost of the snapshot so far, without its upload
  * @param metrics the metrics of the task's keyed state at the barrier
  * @param recycler null unless the snapshot continues a changelog
+ * @param idle whether nothing has happened at the task that needs a further checkpoint
  */
 public record TaskSnapshot(
     long checkpointId,
@@ -30,7 +31,8 @@ public record TaskSnapshot(
     long heldMillis,
     SnapshotCost cost,
     StateMetrics metrics,
-    @Nullable SnapshotRecycler recycler) {
+    @Nullable SnapshotRecycler recycler,
+    boolean idle) {
   /**
    * Creates a snapshot that has no in-flight records, no measured cost and no metrics of keyed
    * state.
@@ -47,6 +49,7 @@ public record TaskSnapshot(
         0,
         SnapshotCost.NONE,
         StateMetrics.NONE,
-        null);
+        null,
+        false);
   }
 }

@@ -6,6 +6,7 @@ import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.RunningCheckpoint;
 import io.cairn.protocol.v1.SinkCommitted;
+import io.cairn.protocol.v1.TaskActive;
 import io.cairn.protocol.v1.TaskPhase;
 import io.cairn.protocol.v1.TaskStatusUpdate;
 import java.util.Optional;
@@ -103,6 +104,25 @@ public sealed interface Report {
     @Override
     public int serializedSize() {
       return commit.getSerializedSize();
+    }
+  }
+
+  /** Reports that a task is no longer idle. It is urgent only while the whole job is idle. */
+  record Active(TaskActive active) implements Report {
+    @Override
+    public void addTo(AgentReport.Builder batch) {
+      batch.addActivity(active);
+    }
+
+    @Override
+    public boolean isVoidUnder(JobView view) {
+      return view.getJobId() == active.getJobId()
+          && (view.getEnded() || active.getCheckpointId() < view.getCompletedCheckpoint());
+    }
+
+    @Override
+    public int serializedSize() {
+      return active.getSerializedSize();
     }
   }
 

@@ -3,9 +3,11 @@ package io.cairn.agent.session;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.RunningCheckpoint;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Decides whether new reports must be sent at once, or can wait for later ones. Only the session's
@@ -47,6 +49,7 @@ final class ReportUrgency {
 
   private record Series(long first, long last) {}
 
+  private final Set<Long> idleJobs = new HashSet<>();
   private final SessionListener agent;
   private int ticksLeft;
 
@@ -54,8 +57,10 @@ final class ReportUrgency {
     this.agent = agent;
   }
 
-  /** Notes which of a job's checkpoints are frequent. Only those may append to open files. */
-  void view(JobView view) {
+  /**
+   * Notes which of a job's checkpoints are frequent, and returns whether the job has become idle.
+   */
+  boolean view(JobView view) {
     for (RunningCheckpoint running : view.getRunningList()) {
       long id = running.getCheckpointId();
       if (running.getAppends()) {
@@ -68,9 +73,17 @@ final class ReportUrgency {
     if (view.getEnded()) {
       frequent.remove(view.getJobId());
     }
+    if (view.getIdle() && !view.getEnded()) {
+      return idleJobs.add(view.getJobId());
+    }
+    idleJobs.remove(view.getJobId());
+    return false;
   }
 
   private boolean canWait(Report report) {
+    if (report instanceof Report.Active task) {
+      return !idleJobs.contains(task.active().getJobId());
+    }
     return report instanceof Report.Commit sink
         ? isFrequent(sink.commit().getJobId(), sink.commit().getCheckpointId())
         : report.canWait();

@@ -315,7 +315,9 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
       case FOLLOW -> listener.follow(message.getFollow());
       case VIEW -> {
         outbox.drop(message.getView());
-        urgency.view(message.getView());
+        if (urgency.view(message.getView())) {
+          outbox.markDue();
+        }
         starts.view(message.getView());
         continueSending();
       }

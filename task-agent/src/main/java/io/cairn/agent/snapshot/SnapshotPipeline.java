@@ -218,7 +218,12 @@ public final class SnapshotPipeline {
       return;
     }
     JobView before = viewOf(jobId);
-    if (before == null || before.getCompletedCheckpoint() != view.getCompletedCheckpoint()) {
+    // A frequent checkpoint replaces the completed one in a moment, so a sync would gain nothing.
+    boolean lasts =
+        view.getIdle()
+            || view.getRunningList().stream().noneMatch(RunningCheckpoint::getStoresAcks);
+    if (lasts
+        && (before == null || before.getCompletedCheckpoint() != view.getCompletedCheckpoint())) {
       completedSnapshots.completed(jobId, view.getCompletedCheckpoint());
     }
     announcements.view(view, System.nanoTime());
@@ -448,6 +453,7 @@ public final class SnapshotPipeline {
         .setUploadMillis(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - upload.takenNanos))
         .setHeldMillis(level >= SinceLevel.CRITICAL_PATHS ? upload.snapshot.heldMillis() : 0)
         .setStoredAcks(upload.storesAck ? 1 : 0)
+        .setIdleTasks(upload.snapshot.idle() && level >= SinceLevel.IDLE_JOBS ? 1 : 0)
         .setUploadedBytes(stored.uploadedBytes())
         .setCostMicros(upload.snapshot.cost().micros(uploader.nanosFor(stored.uploadedBytes())))
         .setUnderReplicatedFiles(counts ? uploader.underReplicated(upload.root, stored) : 0)

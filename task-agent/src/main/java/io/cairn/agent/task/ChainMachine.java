@@ -288,6 +288,21 @@ public final class ChainMachine implements Machine {
     return Elements.isBarrier(buffer);
   }
 
+  /** Returns whether the chain begins with a source. */
+  public boolean hasSource() {
+    return input == null;
+  }
+
+  /**
+   * Returns whether records are still on their way through the chain, or wait in one of its sinks.
+   */
+  public boolean hasOpenWork() {
+    return !backlog.isEmpty()
+        || callShare() > 0
+        || stages.stream()
+            .anyMatch(stage -> stage.code() instanceof SinkTaskCode<?> sink && sink.holdsOutput());
+  }
+
   /**
    * Returns whether the chain cannot read input now. Either its output waits for credit, or its
    * first operator waits for the results of asynchronous calls.

@@ -52,6 +52,10 @@ public final class SinkTaskCode<T> implements RecordCode<T>, TapPoint.Watched<T>
   private volatile @Nullable SinkGate gate;
 
   private long committed;
+
+  /** Whether the sink has got records since it last prepared a transaction. */
+  private boolean written;
+
   private @Nullable Consumer<T> watcher;
 
   /**
@@ -169,6 +173,7 @@ public final class SinkTaskCode<T> implements RecordCode<T>, TapPoint.Watched<T>
 
   @Override
   public void record(T record) throws Exception {
+    written = true;
     Consumer<T> watching = watcher;
     if (watching != null) {
       watching.accept(record);
@@ -178,6 +183,14 @@ public final class SinkTaskCode<T> implements RecordCode<T>, TapPoint.Watched<T>
     } else {
       guarded(() -> sink.write(record));
     }
+  }
+
+  /**
+   * Returns whether a transactional sink keeps records for a later checkpoint, as one that fills
+   * files may.
+   */
+  boolean holdsOutput() {
+    return written && sink.isFenced();
   }
 
   @Override
@@ -192,6 +205,7 @@ public final class SinkTaskCode<T> implements RecordCode<T>, TapPoint.Watched<T>
   private void prepareTransaction(long checkpointId) throws Exception {
     Optional<byte[]> transaction = sink.prepare(checkpointId);
     if (transaction.isPresent()) {
+      written = false;
       prepared.add(checkpointId, transaction.get());
       outside(() -> persisting.persist(transaction.get()));
     }

@@ -84,7 +84,8 @@ public class AgentMetersTest {
               0,
               new SnapshotCost(5_000_000, 3_000_000, 1),
               StateMetrics.NONE,
-              null));
+              null,
+              false));
       String page = metrics.page();
       assertShows(page, "cairn_session_connected 1.0");
       assertShows(page, "cairn_slots 8.0");

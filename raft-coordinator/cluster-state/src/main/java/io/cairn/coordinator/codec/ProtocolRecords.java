@@ -83,7 +83,8 @@ final class ProtocolRecords {
       @Field(value = 46, level = RuleLevel.NAME_HISTORY) @Nullable JobSettings settings,
       @Field(value = 48, level = RuleLevel.NEWER_SAVEPOINTS) boolean servesRestarts,
       @Field(value = 50, level = SinceLevel.CRITICAL_PATHS, sparse = true) LastSteps lastSteps,
-      @Field(value = 54, level = SinceLevel.STORED_ACKS) boolean storesAcks) {
+      @Field(value = 54, level = SinceLevel.STORED_ACKS) boolean storesAcks,
+      @Field(value = 55, level = SinceLevel.IDLE_JOBS) boolean woken) {
     static Checkpoint of(CheckpointState of) {
       RequestContext context = RequestContext.of(of);
       return new Checkpoint(
@@ -107,7 +108,8 @@ final class ProtocolRecords {
           context.settings(),
           context.servesRestarts(),
           context.lastSteps(),
-          context.storesAcks());
+          context.storesAcks(),
+          context.woken());
     }
 
     CheckpointState read() {
@@ -123,7 +125,7 @@ final class ProtocolRecords {
           requestedElapsedMillis,
           requestedWallMillis,
           taskCount,
-          new RequestContext(floors, settings, servesRestarts, storesAcks, lastSteps),
+          new RequestContext(floors, settings, servesRestarts, storesAcks, woken, lastSteps),
           status,
           endedElapsedMillis,
           cause,

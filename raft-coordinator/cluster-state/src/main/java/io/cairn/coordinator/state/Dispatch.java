@@ -34,6 +34,7 @@ import io.cairn.coordinator.state.rules.changes.UpgradeSteps;
 import io.cairn.coordinator.state.rules.checkpoints.AbortRules;
 import io.cairn.coordinator.state.rules.checkpoints.CheckpointRules;
 import io.cairn.coordinator.state.rules.checkpoints.CompletionRules;
+import io.cairn.coordinator.state.rules.checkpoints.IdleJobs;
 import io.cairn.coordinator.state.rules.checkpoints.MissingRules;
 import io.cairn.coordinator.state.rules.checkpoints.ReportRules;
 import io.cairn.coordinator.state.rules.checkpoints.ReservationRules;
@@ -73,6 +74,7 @@ public final class Dispatch {
     on(JobEvent.TaskStatusUpdate.class, Dispatch::report);
     on(CheckpointEvent.CheckpointRequest.class, Dispatch::request);
     on(CheckpointEvent.CheckpointBegun.class, ofJob(ReservationRules::begun));
+    on(CheckpointEvent.TaskActive.class, ofJob(IdleJobs::active));
     on(CheckpointEvent.CheckpointComplete.class, ReportRules::acknowledge);
     on(CheckpointEvent.AckRun.class, ReportRules::acknowledge);
     on(CheckpointEvent.MetadataDurable.class, CompletionRules::durable);

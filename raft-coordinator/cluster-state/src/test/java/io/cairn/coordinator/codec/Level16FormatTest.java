@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.protocol.CheckpointKind;
+import io.cairn.coordinator.protocol.CheckpointState;
 import io.cairn.coordinator.protocol.snapshot.Ack;
 import io.cairn.coordinator.protocol.snapshot.MetadataStamp;
 import io.cairn.coordinator.protocol.snapshot.SnapshotStats;
@@ -26,6 +27,7 @@ import io.cairn.coordinator.state.model.JobSpec;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Operation;
 import io.cairn.coordinator.state.model.Placement;
+import io.cairn.coordinator.state.model.RequestContext;
 import io.cairn.coordinator.state.model.RestoreWish;
 import io.cairn.coordinator.state.model.UnfencedJobs;
 import io.cairn.coordinator.state.setting.Setting;
@@ -48,6 +50,7 @@ class Level16FormatTest {
   private static final String GOLDEN = "log-level-16.txt";
   private static final JobId JOB = new JobId(1);
   private static final JobId TIMED = new JobId(2);
+  private static final JobId FREQUENT = new JobId(3);
   private static final AgentId AGENT = new AgentId("a1");
   private static final UnfencedJobs UNFENCED = new UnfencedJobs(List.of("job"), 30_000);
 
@@ -76,6 +79,7 @@ class Level16FormatTest {
     events.add(new CheckpointEvent.MetadataDurable(JOB, new CheckpointId(1), 100, 1, true, 3));
     events.addAll(timedCheckpoint(spec));
     events.addAll(outcomes());
+    events.addAll(frequentCheckpoints(spec));
     events.add(Samples.status(1, 1, 0, TaskPhase.FAILED, 0));
     var run = new CheckpointEvent.AckRun(JOB, new Attempt(1), new CheckpointId(1), acks);
     events.add(
@@ -104,6 +108,43 @@ class Level16FormatTest {
         Samples.status(2, 1, 0, TaskPhase.FAILED, 0),
         Samples.start(2, 1, 1, tasks, new Placement(AGENT, new Incarnation(1))),
         new MemberEvent.LeaderStarted(2, "c2", "c1 handed over", 9, true));
+  }
+
+  /** A third job stores its acks, becomes idle, wakes up, and begins its reserved checkpoint. */
+  private static List<Event> frequentCheckpoints(JobSpec like) {
+    JobSpec spec =
+        Samples.pipeline("frequent", 1)
+            .withPolicy(
+                like.policy()
+                    .with(Setting.INTERVAL_MILLIS, 20)
+                    .with(Setting.MIN_PAUSE_MILLIS, 0)
+                    .with(Setting.MAX_CONCURRENT, 1));
+    int tasks = spec.graph().taskCount();
+    List<Event> events = new ArrayList<>();
+    events.add(new JobEvent.SubmitJob("frequent", spec, null));
+    events.add(Samples.start(3, 0, 0, tasks, new Placement(AGENT, new Incarnation(1))));
+    for (int task = 0; task < tasks; task++) {
+      events.add(Samples.status(3, 1, task, TaskPhase.RUNNING, 0));
+    }
+    for (int id = 1; id <= 2; id++) {
+      CheckpointId checkpoint = new CheckpointId(id);
+      SnapshotStats stats = SnapshotStats.of(0, 0, 0, 0, 0, 0, 0, 0, 0, id - 1, id - 1);
+      List<Ack> acks = new ArrayList<>();
+      for (int task = 0; task < tasks; task++) {
+        acks.add(new Ack(task, Samples.handle(List.of(Samples.segment(id, 1, "a1-0"))), stats));
+      }
+      events.add(
+          new CheckpointEvent.CheckpointRequest(FREQUENT, CheckpointKind.PERIODIC, "")
+              .storingAcks());
+      events.add(new CheckpointEvent.AckRun(FREQUENT, new Attempt(1), checkpoint, acks));
+      events.add(new CheckpointEvent.TaskActive(FREQUENT, checkpoint));
+      events.add(
+          id == 1
+              ? new CheckpointEvent.MetadataDurable(FREQUENT, checkpoint, 100, 7)
+              : CheckpointEvent.MetadataDurable.inSegments(FREQUENT, checkpoint));
+    }
+    events.add(new CheckpointEvent.CheckpointBegun(FREQUENT, new CheckpointId(3), 15));
+    return events;
   }
 
   /** A second job has a commit goal, and completes a checkpoint whose steps are timed. */
@@ -165,6 +206,15 @@ class Level16FormatTest {
     CheckpointTimings timings = state.existing(TIMED).timings();
     assertEquals(OptionalLong.of(120), timings.intervalFor(200));
     assertEquals(7, timings.slowest().get(0).totalMillis());
+  }
+
+  @Test
+  void storedAcksAndIdleTasksAreReadFromTheLogAndFromASnapshot() throws IOException {
+    JobState job = GoldenFilesTest.throughASnapshot(GOLDEN).existing(FREQUENT);
+    CheckpointState second = job.existing(new CheckpointId(2));
+    assertTrue(second.completedInSegments() && RequestContext.of(second).woken());
+    assertEquals(second.taskCount(), second.tally().stats().idleTasks());
+    assertTrue(job.existing(new CheckpointId(3)).context().storesAcks());
   }
 
   @Test

@@ -34,9 +34,10 @@ public record Scope(
           of("batches", 2, 2, 2, Feature.BATCHES),
           ofOneTask("regions", 3, 2, 1, Feature.REGIONS),
           ofOneTask("rollbacks", 2, 3, 1, Feature.KEEPING),
-          of("stored acks", 2, 3, 1, Feature.STORED_ACKS),
+          of("stored acks", 2, 2, 1, Feature.STORED_ACKS),
+          ofOneTask("series of stored acks", 2, 3, 1, Feature.STORED_ACKS),
           ofOneTask(
-              "stored acks beside savepoints", 2, 3, 1, Feature.STORED_ACKS, Feature.SAVEPOINTS),
+              "stored acks beside savepoints", 1, 3, 1, Feature.STORED_ACKS, Feature.SAVEPOINTS),
           of("agent", 2, 2, 2, Feature.AGENT),
           ofOneTask("agent's bases", 1, 3, 2, Feature.AGENT, Feature.APPENDS),
           ofOneTask("agent's restart", 2, 2, 1, Feature.AGENT, Feature.AGENT_RESTART));
@@ -57,7 +58,6 @@ public record Scope(
           ofOneTask("regions", 2, 2, 1, Feature.REGIONS),
           ofOneTask("rollbacks", 1, 3, 1, Feature.KEEPING),
           of("stored acks", 2, 2, 1, Feature.STORED_ACKS),
-          ofOneTask("stored acks and going back", 2, 3, 1, Feature.STORED_ACKS, Feature.GOING_BACK),
           ofOneTask("agent", 2, 2, 2, Feature.AGENT),
           ofOneTask("agent's bases", 1, 3, 1, Feature.AGENT, Feature.APPENDS),
           ofOneTask("agent's restart", 2, 2, 1, Feature.AGENT, Feature.AGENT_RESTART));
@@ -75,9 +75,11 @@ public record Scope(
           of("adoption", 2, 3, 1, Feature.ADOPTION),
           of("open segments", 1, 4, 1, Feature.APPENDS, Feature.MISSING_FILES),
           of("files", 2, 3, 2, Feature.MISSING_FILES, Feature.CARELESS_TASKS),
-          ofOneTask("stored acks", 3, 4, 1, Feature.STORED_ACKS),
+          of("stored acks", 2, 3, 1, Feature.STORED_ACKS),
+          ofOneTask(
+              "stored acks beside savepoints", 2, 3, 1, Feature.STORED_ACKS, Feature.SAVEPOINTS),
           ofOneTask("stored acks beside cuts", 2, 3, 1, Feature.STORED_ACKS, Feature.CUTS),
-          of("stored acks and going back", 2, 3, 1, Feature.STORED_ACKS, Feature.GOING_BACK),
+          ofOneTask("stored acks and going back", 2, 3, 1, Feature.STORED_ACKS, Feature.GOING_BACK),
           ofOneTask("going back past savepoints", 3, 3, 1, Feature.GOING_BACK, Feature.SAVEPOINTS),
           of("agent", 1, 3, 1, Feature.AGENT, Feature.APPENDS),
           of("agent's restart", 2, 2, 1, Feature.AGENT, Feature.AGENT_RESTART));

@@ -25,6 +25,7 @@ import io.cairn.coordinator.state.model.Pace;
 import io.cairn.coordinator.state.model.Placement;
 import io.cairn.coordinator.state.model.RestoreOrigin;
 import io.cairn.coordinator.state.rules.attempts.HoldRules;
+import io.cairn.coordinator.state.rules.checkpoints.IdleJobs;
 import io.cairn.coordinator.state.rules.oldlog.OldLogRules;
 import io.cairn.coordinator.state.rules.slots.Slots;
 import io.cairn.coordinator.state.setting.CheckpointSchedule;
@@ -77,7 +78,9 @@ final class JobJson {
         pace.everyMillis(),
         pace.measured() ? pace.replayMillis() : null,
         pace.measured() ? Math.round(pace.costPercent() * 100) / 100.0 : null,
-        pace.summary());
+        IdleJobs.isIdle(job) && pace.everyMillis() < IdleJobs.INTERVAL_MILLIS
+            ? pace.summary() + "; every 10 s while the job is idle, as it is now"
+            : pace.summary());
   }
 
   private static JobInfo.@Nullable Rescale rescale(JobState job) {

@@ -19,11 +19,10 @@ import io.cairn.coordinator.state.model.CriticalPath;
 import io.cairn.coordinator.state.model.JobChange;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
-import io.cairn.coordinator.state.model.Pace;
 import io.cairn.coordinator.state.model.PathStep;
 import io.cairn.coordinator.state.model.PendingStop;
 import io.cairn.coordinator.state.rules.checkpoints.FrequentCheckpoints;
-import io.cairn.coordinator.state.rules.checkpoints.ReservationRules;
+import io.cairn.coordinator.state.rules.checkpoints.IdleJobs;
 import io.cairn.coordinator.state.setting.CheckpointSchedule;
 import io.cairn.coordinator.state.setting.JobSettings;
 import io.cairn.coordinator.state.setting.Setting;
@@ -157,10 +156,8 @@ public final class CheckpointDuties {
       if (!ChangeDuties.requestCut(plan, job)
           && job.schedule().mode() == CheckpointSchedule.Mode.ON
           && job.unfinishedProgress() < job.policy().concurrency()) {
-        long due =
-            job.checkpoints().reserved().isNone()
-                ? periodicDueMillis(plan.view(), job)
-                : ReservationRules.dueElapsedMillis(job) + RESERVED_PATIENCE_MILLIS;
+        long patience = job.checkpoints().reserved().isNone() ? 0 : RESERVED_PATIENCE_MILLIS;
+        long due = sum(periodicDueMillis(plan.view(), job), patience);
         request(plan, job, CheckpointKind.PERIODIC, due);
       }
     } else if (job.status() == JobStatus.STOPPING
@@ -236,7 +233,7 @@ public final class CheckpointDuties {
     }
     long next =
         Math.max(
-            sum(last.requestedElapsedMillis(), Pace.intervalMillis(job, nowMillis)),
+            sum(last.requestedElapsedMillis(), IdleJobs.intervalMillis(job, last, nowMillis)),
             sum(last.endedElapsedMillis(), policy.get(Setting.MIN_PAUSE_MILLIS)));
     return Math.max(first, next);
   }

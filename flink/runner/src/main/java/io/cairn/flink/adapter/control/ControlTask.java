@@ -88,6 +88,12 @@ public final class ControlTask implements BareOperator {
     control().draining();
   }
 
+  /** What the coordinators of operators do shows in the subtasks. */
+  @Override
+  public long activity() {
+    return 0;
+  }
+
   @Override
   public boolean acceptsBarrier(long checkpointId, BarrierKind kind) throws Exception {
     return call(() -> control().acceptsBarrier(checkpointId, kind));

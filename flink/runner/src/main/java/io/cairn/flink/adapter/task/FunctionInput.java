@@ -58,8 +58,7 @@ final class FunctionInput implements ChainInput {
     this.lock = lock;
     this.environment = environment;
     this.mailbox = environment.mailbox();
-    this.output =
-        new FunctionOutput(chain.getMainOperatorOutput(), lock, environment.wiring().context());
+    this.output = new FunctionOutput(chain.getMainOperatorOutput(), lock, environment);
   }
 
   @Override

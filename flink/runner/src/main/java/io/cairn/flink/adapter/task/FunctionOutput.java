@@ -25,15 +25,18 @@ final class FunctionOutput implements FlinkInterfaces.SourceOutput<StreamRecord<
   private final Output<StreamRecord<Object>> chain;
   private final CheckpointLock lock;
   private final BareContext context;
+  private final Activity activity;
   private final Thread taskThread = Thread.currentThread();
   private final AtomicLong busyNanos = new AtomicLong();
   private long records;
   private volatile boolean closed;
 
-  FunctionOutput(Output<StreamRecord<Object>> chain, CheckpointLock lock, BareContext context) {
+  FunctionOutput(
+      Output<StreamRecord<Object>> chain, CheckpointLock lock, SubtaskEnvironment environment) {
     this.chain = chain;
     this.lock = lock;
-    this.context = context;
+    this.context = environment.wiring().context();
+    this.activity = environment.activity();
   }
 
   /** Returns whether a record has been emitted. The caller holds the lock. */
@@ -125,6 +128,7 @@ final class FunctionOutput implements FlinkInterfaces.SourceOutput<StreamRecord<
     } else {
       chain.collect(record);
     }
+    activity.emitted();
   }
 
   @Override
@@ -137,6 +141,7 @@ final class FunctionOutput implements FlinkInterfaces.SourceOutput<StreamRecord<
   public void emitWatermark(Watermark watermark) {
     waitInside();
     chain.emitWatermark(watermark);
+    activity.emitted();
   }
 
   @Override

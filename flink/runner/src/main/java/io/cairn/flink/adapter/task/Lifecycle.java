@@ -390,6 +390,17 @@ final class Lifecycle implements ControlClient.Listener {
     return state.isOpen() ? task().watermarkMillis() : finalWatermarkMillis;
   }
 
+  /** A subtask whose operators are closed waits only for the end of the job. */
+  long activity() {
+    if (!state.isOpen()) {
+      return 0;
+    }
+    long timers = ((SubtaskEnvironment) task().getEnvironment()).activity().firedTimers();
+    Endpoints ends = task().endpoints();
+    return (timers + ends.total(false) + ends.total(true) + task().watermarkMillis())
+        & Long.MAX_VALUE;
+  }
+
   /** A subtask that runs no mail does not take its answers, so its calls only seem to be open. */
   double callShare() {
     return state.works() ? Math.max(gauges.calls().share(), task().input().share()) : 0;

@@ -39,6 +39,7 @@ import org.apache.flink.streaming.api.operators.StreamSource;
 import org.apache.flink.streaming.api.operators.StreamTaskStateInitializer;
 import org.apache.flink.streaming.api.operators.StreamTaskStateInitializerImpl;
 import org.apache.flink.streaming.runtime.io.RecordWriterOutput;
+import org.apache.flink.streaming.runtime.tasks.ProcessingTimeServiceFactory;
 import org.apache.flink.streaming.runtime.tasks.SourceStreamTask;
 import org.apache.flink.streaming.runtime.tasks.StreamTask;
 import org.apache.flink.streaming.runtime.tasks.StreamTaskActionExecutor;
@@ -225,6 +226,12 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
 
   Endpoints endpoints() {
     return endpoints;
+  }
+
+  @Override
+  public ProcessingTimeServiceFactory getProcessingTimeServiceFactory() {
+    var flinks = super.getProcessingTimeServiceFactory();
+    return mail -> environment.activity().counting(flinks.createProcessingTimeService(mail));
   }
 
   ChainInput input() {

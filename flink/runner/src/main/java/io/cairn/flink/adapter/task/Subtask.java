@@ -164,6 +164,11 @@ public final class Subtask implements BareOperator {
   }
 
   @Override
+  public long activity() {
+    return opened().activity();
+  }
+
+  @Override
   public double callShare() {
     return opened().callShare();
   }

@@ -56,6 +56,7 @@ final class SubtaskEnvironment implements Environment {
   private final ChainSettings settings;
   private final RestoredState state;
   private final Mailbox mailbox;
+  private final Activity activity;
   private final ExecutionConfig executionConfig;
   private final JobInfo job;
   private final TaskInfo task;
@@ -79,6 +80,7 @@ final class SubtaskEnvironment implements Environment {
       throws IOException, ClassNotFoundException {
     TaskContext own = wiring.context().task();
     this.wiring = wiring;
+    this.activity = new Activity(wiring.context()::wake);
     this.settings = settings;
     this.state = state;
     mailbox = new Mailbox(wiring.context(), wiring.writers(), wiring.plan().interruptsTimers());
@@ -125,6 +127,10 @@ final class SubtaskEnvironment implements Environment {
 
   ChainSettings settings() {
     return settings;
+  }
+
+  Activity activity() {
+    return activity;
   }
 
   Mailbox mailbox() {

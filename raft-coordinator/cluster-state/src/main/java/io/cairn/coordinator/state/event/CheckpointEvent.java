@@ -79,6 +79,11 @@ public sealed interface CheckpointEvent extends Event {
       @Field(1) JobId job, @Field(2) CheckpointId checkpoint, @Field(3) long goalIntervalMillis)
       implements CheckpointEvent, OfJob {}
 
+  /** Something has happened at a task whose ack of this checkpoint has said that it was idle. */
+  @Field(value = 86, level = SinceLevel.IDLE_JOBS)
+  record TaskActive(@Field(1) JobId job, @Field(2) CheckpointId checkpoint)
+      implements CheckpointEvent, OfJob {}
+
   /** An event that carries one or more acks for one checkpoint. */
   sealed interface Acked extends CheckpointEvent, OfJob {
     Attempt attempt();

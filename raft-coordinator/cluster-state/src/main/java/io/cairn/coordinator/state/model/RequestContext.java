@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param servesRestarts whether this is a SAVEPOINT from which the job restarts as long as it has
  *     no newer checkpoint
  * @param storesAcks whether the agents write their acks into their segments
+ * @param woken whether a task that was idle at this checkpoint has been active since
  * @param lastSteps what was measured later, which is not in the metadata
  */
 public record RequestContext(
@@ -27,23 +28,29 @@ public record RequestContext(
     @Nullable JobSettings settings,
     boolean servesRestarts,
     boolean storesAcks,
+    boolean woken,
     LastSteps lastSteps)
     implements CheckpointState.Context {
 
   /** Creates the context of a checkpoint whose last steps have not been measured. */
   public RequestContext(
       CounterFloors floors, @Nullable JobSettings settings, boolean servesRestarts) {
-    this(floors, settings, servesRestarts, false, LastSteps.NONE);
+    this(floors, settings, servesRestarts, false, false, LastSteps.NONE);
   }
 
   /** Returns a copy with other times. */
   public RequestContext with(LastSteps measured) {
-    return new RequestContext(floors, settings, servesRestarts, storesAcks, measured);
+    return new RequestContext(floors, settings, servesRestarts, storesAcks, woken, measured);
   }
 
   /** Returns a copy for a checkpoint that stores its acks. */
   public RequestContext storingAcks() {
-    return new RequestContext(floors, settings, servesRestarts, true, lastSteps);
+    return new RequestContext(floors, settings, servesRestarts, true, woken, lastSteps);
+  }
+
+  /** Returns a copy for a checkpoint after which the job is not idle. */
+  public RequestContext wokenUp() {
+    return new RequestContext(floors, settings, servesRestarts, storesAcks, true, lastSteps);
   }
 
   /** Returns the context of a checkpoint of this cluster. */
@@ -90,6 +97,9 @@ public record RequestContext(
     }
     if (tally.stats().idleTasks() > 0) {
       hash.add("idle").add(tally.stats().idleTasks());
+    }
+    if (woken) {
+      hash.add("woken");
     }
     if (of.lacksReplicas()) {
       hash.add("lacks replicas").add(tally.stats().underReplicatedFiles());

@@ -5,6 +5,7 @@ import io.cairn.coordinator.protocol.Command;
 import io.cairn.coordinator.protocol.Decision;
 import io.cairn.coordinator.protocol.Recovery;
 import io.cairn.coordinator.protocol.StepResult;
+import io.cairn.coordinator.protocol.Taking;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
@@ -41,6 +42,11 @@ public final class ProtocolSteps {
   /** Returns the job with later checkpoint ids than {@code used}. */
   public static JobState skipIds(JobState job, CheckpointId used) {
     return job.withCheckpoints(new Recovery.SkipIds(used).step(job.checkpoints(), 0).next());
+  }
+
+  /** Returns the job whose reserved checkpoint has begun. */
+  public static JobState begin(ClusterState state, JobState job, Taking.Begin begin) {
+    return job.withCheckpoints(of(state, job, begin).next());
   }
 
   /** Returns the job with the stored checkpoints instead of its own. */

@@ -68,6 +68,7 @@ final class Rehearsal {
         || event instanceof JobEvent.TaskStatusUpdate
         || event instanceof CheckpointEvent.SinkCommitted
         || event instanceof CheckpointEvent.CheckpointBegun
+        || event instanceof CheckpointEvent.TaskActive
         || event instanceof CheckpointEvent.MetadataDurable
         || event instanceof CheckpointEvent.FilesDeleted
         || (event instanceof CheckpointEvent.CheckpointRequest request

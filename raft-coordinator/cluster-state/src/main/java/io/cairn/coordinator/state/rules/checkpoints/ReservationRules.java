@@ -1,14 +1,12 @@
 package io.cairn.coordinator.state.rules.checkpoints;
 
 import io.cairn.coordinator.protocol.CheckpointState;
-import io.cairn.coordinator.protocol.Command;
 import io.cairn.coordinator.protocol.Taking;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.OfJob;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
-import io.cairn.coordinator.state.model.Pace;
 import io.cairn.coordinator.state.model.RequestContext;
 import io.cairn.coordinator.state.rules.ProtocolSteps;
 import io.cairn.coordinator.state.rules.Verdict;
@@ -27,7 +25,7 @@ public final class ReservationRules {
     CheckpointState last = job.existing(job.lastCheckpoint());
     long ended = last.endedElapsedMillis();
     return Math.max(
-        last.requestedElapsedMillis() + Pace.intervalMillis(job, ended),
+        last.requestedElapsedMillis() + IdleJobs.intervalMillis(job, last, ended),
         ended + job.policy().get(Setting.MIN_PAUSE_MILLIS));
   }
 
@@ -47,9 +45,9 @@ public final class ReservationRules {
     CheckpointState last = job.existing(job.lastCheckpoint());
     long wallMillis = Math.max(0, state.wallMillis() + elapsedMillis - state.elapsedMillis());
     RequestContext context = CheckpointRules.context(state, job, last.kind()).storingAcks();
-    Command begin =
+    Taking.Begin begin =
         new Taking.Begin(job.checkpoints().reserved(), elapsedMillis, wallMillis, context);
-    return job.withCheckpoints(ProtocolSteps.of(state, job, begin).next());
+    return ProtocolSteps.begin(state, job, begin);
   }
 
   public static Verdict begun(ClusterState state, CheckpointEvent.CheckpointBegun event) {
