@@ -88,12 +88,11 @@ final class JobPush {
         job == null ? JobViews.unknown(term, id) : cache.view(term, job, state.members().format());
     if (!view.equals(sent.put(id, view))) {
       AttemptState attempt = job == null ? null : job.attempt();
-      boolean hasFirstTask =
-          job != null && attempt != null && attempt.placement().get(0).equals(self);
-      connection.send(
-          CoordinatorMessage.newBuilder()
-              .setView(hasFirstTask ? JobViews.withTemplates(view, state, job) : view)
-              .build());
+      JobView own =
+          job != null && attempt != null && attempt.placement().get(0).equals(self)
+              ? JobViews.withTemplates(view, state, job)
+              : view;
+      connection.send(CoordinatorMessage.newBuilder().setView(own).build());
     }
   }
 

@@ -46,7 +46,7 @@ public final class LeaderTerm implements Action.Cases<CompletableFuture<List<Out
   private static final long HOUSEKEEPING_MILLIS = 10_000;
 
   private final Term term;
-  private final ReplicatedState replicated;
+
   private final SharedEntries entries;
   private final StoreWork work;
   private final LeaderViewBuilder views;
@@ -85,7 +85,7 @@ public final class LeaderTerm implements Action.Cases<CompletableFuture<List<Out
       LeadershipTransfers transfers,
       Mailbox mailbox) {
     this.term = term;
-    this.replicated = replicated;
+
     this.entries = new SharedEntries(replicated, term);
     this.work = work;
     this.views = sources.views();

@@ -17,7 +17,8 @@ final class Activity {
   /** Matches the callbacks that run for ever, and only emit watermarks or update metrics. */
   private static final Pattern ROUTINE =
       Pattern.compile(
-          "org\\.apache\\.flink\\..*(Watermark|SourceOperator|StreamSource|LatencyMark|KafkaWriter).*");
+          "org\\.apache\\.flink\\..*"
+              + "(Watermark|SourceOperator|StreamSource|LatencyMark|KafkaWriter).*");
 
   private static final ClassValue<Boolean> IS_ROUTINE =
       new ClassValue<>() {
