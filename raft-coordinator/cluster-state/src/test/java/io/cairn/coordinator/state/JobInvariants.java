@@ -179,7 +179,10 @@ final class JobInvariants {
   private void checkCheckpoint(
       @Nullable JobState oldJob, @Nullable CheckpointState was, Event event, CheckpointState now) {
     if (was == null) {
-      require(event instanceof CheckpointEvent.CheckpointRequest, "a checkpoint out of nothing");
+      require(
+          event instanceof CheckpointEvent.CheckpointRequest
+              || event instanceof CheckpointEvent.CheckpointBegun,
+          "a checkpoint out of nothing");
       return;
     }
     if (was.status() != now.status()) {

@@ -63,11 +63,14 @@ final class PolicyInvariants {
   }
 
   private static void checkNew(JobState old, Event event, CheckpointState checkpoint) {
-    require(event instanceof CheckpointEvent.CheckpointRequest, "a checkpoint out of nothing");
+    require(
+        event instanceof CheckpointEvent.CheckpointRequest
+            || checkpoint.id().equals(old.checkpoints().reserved()),
+        "a checkpoint out of nothing");
     CheckpointState newest = old.checkpoint(old.continuesFrom());
     boolean lacking = newest != null && old.files().lacks(newest.segments());
     boolean full =
-        ((CheckpointEvent.CheckpointRequest) event).full()
+        (event instanceof CheckpointEvent.CheckpointRequest request && request.full())
             || checkpoint.kind().isSavepoint()
             || (newest != null && newest.kind().isSavepoint())
             || lacking;

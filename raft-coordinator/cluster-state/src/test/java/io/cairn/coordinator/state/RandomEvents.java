@@ -32,6 +32,7 @@ import io.cairn.protocol.FormatLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the next event for a state: mostly what a healthy or failing cluster would do next,
@@ -49,6 +50,7 @@ final class RandomEvents {
 
   private final int level;
   private boolean upgrades;
+  private @Nullable FrequentMoves frequent;
   private int chosen;
   private boolean hasReported;
 
@@ -69,6 +71,12 @@ final class RandomEvents {
   /** Makes users upgrade their jobs too. Upgrades hold many other commands back. */
   RandomEvents withUpgrades() {
     upgrades = true;
+    return this;
+  }
+
+  /** Makes the jobs take frequent checkpoints. */
+  RandomEvents withFrequentCheckpoints() {
+    frequent = new FrequentMoves(random);
     return this;
   }
 
@@ -143,7 +151,9 @@ final class RandomEvents {
     if (live.isEmpty() || (live.size() < 3 && chance(2))) {
       return submit(state);
     }
-    return about(state, live.get(random.nextInt(live.size())));
+    JobState job = live.get(random.nextInt(live.size()));
+    Event event = about(state, job);
+    return frequent == null ? event : frequent.instead(job, event);
   }
 
   private Event about(ClusterState state, JobState job) {

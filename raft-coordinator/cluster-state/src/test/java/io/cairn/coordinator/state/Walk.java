@@ -3,9 +3,12 @@ package io.cairn.coordinator.state;
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.codec.LogCodec;
 import io.cairn.coordinator.codec.SnapshotCodec;
+import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.Batch;
+import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.model.ClusterState;
+import io.cairn.coordinator.state.model.JobState;
 import io.cairn.protocol.FormatLevel;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -31,9 +34,13 @@ public final class Walk {
         : oldest + Math.floorMod(seed / 4, FormatLevel.NEWEST - oldest);
   }
 
-  /** Returns the events of a seed. Walks with a negative seed have upgrades. */
+  /**
+   * Returns the events of a seed. Walks with a negative seed have upgrades. Every eighth one has
+   * frequent checkpoints.
+   */
   static RandomEvents source(long seed) {
     RandomEvents source = new RandomEvents(seed, levelOf(seed));
+    source = Math.floorMod(seed, 8) == 7 ? source.withFrequentCheckpoints() : source;
     return seed < 0 ? source.withUpgrades() : source;
   }
 
@@ -49,6 +56,7 @@ public final class Walk {
         Batch read = LogCodec.decode(LogCodec.encode(batch));
         Invariants.require(read.equals(batch), "the batch changed in the log");
         Step step = machine.apply(state, read);
+        state = withHiddenBeginnings(state, event, step.next(), invariants);
         invariants.check(state, event, step.outcomes().get(0), step.next());
         log.observe(state, event, step);
         state = step.next();
@@ -73,6 +81,28 @@ public final class Walk {
       }
     }
     checkRoundTrip(state);
+    return state;
+  }
+
+  /**
+   * Many events first begin a reserved checkpoint. The invariants see that as a step of its own.
+   */
+  private static ClusterState withHiddenBeginnings(
+      ClusterState before, Event event, ClusterState after, Invariants invariants) {
+    ClusterState state = before;
+    for (JobState job : before.jobs().values()) {
+      CheckpointId reserved = job.checkpoints().reserved();
+      JobState later = after.job(job.id());
+      if (!reserved.isNone()
+          && !(event instanceof CheckpointEvent.CheckpointBegun)
+          && later != null
+          && later.checkpoints().reserved().isNone()) {
+        Event begun = new CheckpointEvent.CheckpointBegun(job.id(), reserved, 0);
+        Step step = StateMachine.apply(state, new Batch(0, state.wallMillis(), List.of(begun)));
+        invariants.check(state, begun, step.outcomes().get(0), step.next());
+        state = step.next();
+      }
+    }
     return state;
   }
 
