@@ -63,7 +63,7 @@ final class Commands {
             "name continued",
             "name refused: its state was deleted",
             "name refused: its job was forgotten",
-            "name continued past a savepoint",
+            "name continued with a savepoint as its newest state",
             "restore refused: it would repeat output",
             "refused: too many jobs",
             "refused: too many savepoints",

@@ -1,5 +1,6 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.protocol.CheckpointKind;
 import io.cairn.coordinator.protocol.value.CheckpointId;
 import io.cairn.coordinator.state.event.CheckpointEvent;
 import io.cairn.coordinator.state.event.Event;
@@ -176,9 +177,13 @@ final class NameCheck {
       world.count("name continued");
       JobState last = before.jobNamed(name);
       CheckpointId from = SavepointMoves.idsBegin(job);
+      // From format level 16 on, a newer savepoint is continued, and no longer passed over.
       if (last != null
-          && last.completed().stream().anyMatch(each -> each.id().compareTo(from) > 0)) {
-        world.count("name continued past a savepoint");
+          && last.completed().stream()
+              .anyMatch(
+                  each ->
+                      each.kind() == CheckpointKind.SAVEPOINT && each.id().compareTo(from) >= 0)) {
+        world.count("name continued with a savepoint as its newest state");
       }
     }
     firstOf.put(job.id().value(), first);

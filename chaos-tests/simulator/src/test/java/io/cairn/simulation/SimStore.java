@@ -56,7 +56,8 @@ final class SimStore implements AppendingStore {
       trouble.die();
       throw new IOException("the process died");
     }
-    if (dice < trouble.crash() + trouble.failure()) {
+    // Only agents append, and their calls seldom fail.
+    if (dice < trouble.crash() + trouble.failure() * (what.equals("sync") ? 10 : 1)) {
       boolean done = world.chance(0.3);
       if (done) {
         work.run();

@@ -16,7 +16,7 @@ public enum Walk {
   DRILLS(200, seed -> cluster(seed, Often.DRILLS)),
   UPGRADES(1_000, seed -> cluster(seed, Often.UPGRADES)),
   ROLLBACKS(1_000, seed -> cluster(seed, Often.ROLLBACKS)),
-  GRAY(100, seed -> cluster(seed, Often.GRAY)),
+  GRAY(300, seed -> cluster(seed, Often.GRAY)),
   HEALING(100, seed -> cluster(seed, Often.HEALING)),
   RESTORED_LOGS(300, seed -> cluster(seed, Often.RESTORED_LOGS)),
   APPENDS(500, seed -> cluster(seed, Often.APPENDS)),

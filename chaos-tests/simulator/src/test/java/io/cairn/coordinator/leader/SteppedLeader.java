@@ -100,7 +100,7 @@ public final class SteppedLeader implements ReplicatedState {
       } else if (action instanceof Action.WritePending pending) {
         apply(
             List.of(
-                new CheckpointEvent.MetadataDurable(pending.job(), pending.checkpoint(), 1, 1)));
+                new CheckpointEvent.MetadataDurable(pending.job(), pending.checkpoint(), 100, 1)));
       } else if (action instanceof Action.Delete delete) {
         apply(
             List.of(
