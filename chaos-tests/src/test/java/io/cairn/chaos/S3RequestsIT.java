@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.example.Wallet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class S3RequestsIT {
   private static final int PROBES_OF_AGENT_PER_MINUTE = 40;
   private static final Path PAGE = Path.of("../docs/s3.md");
-  private static final List<String> KINDS = List.of("PUT", "LIST", "GET", "HEAD", "DELETE");
+  private static final List<String> KINDS = List.of("PUT", "LIST", "GET", "HEAD");
   private static final int RETAINED = 3;
 
   /** The cluster's checks of its owner file, by the manual. */
@@ -56,15 +58,53 @@ class S3RequestsIT {
       countCheckpoints(first + 1);
       countIdle((System.nanoTime() - begun) / 60e9);
       countSearch(cluster);
+      countFrequent(job);
     }
     rows.forEach(System.out::println);
     String page = Files.readString(PAGE);
     rows.forEach(row -> assertTrue(page.contains(row), PAGE + " lacks the row " + row));
   }
 
+  @Test
+  void aShortIntervalCostsAnIdleJobNoFurtherRequests() throws Exception {
+    try (ClusterOnS3 cluster = ClusterOnS3.start("s3-idle")) {
+      Path input = Files.createDirectory(directory.resolve("in"));
+      Map<String, String> arguments =
+          Map.of("input", "" + input, "output", "" + directory.resolve("out"));
+      JobHandle job =
+          JobHandle.submit(
+              cluster.processes(),
+              new JobSubmission(
+                  JobJar.of(Wallet.class, directory),
+                  Wallet.class.getName(),
+                  "idle",
+                  arguments,
+                  JobSubmission.Policy.every(20)));
+      job.await("it is idle", () -> job.info().toString().contains("idle, as it is now"));
+      cluster.s3().faults(this::note);
+      double often = idlePerSecond(job);
+      job.set("intervalMillis", 10_000);
+      double seldom = idlePerSecond(job);
+      System.out.printf("requests in a second at 20 ms: %.2f, at 10 s: %.2f%n", often, seldom);
+      assertTrue(often <= 1.2 * seldom, often + " and " + seldom + " requests in a second");
+    }
+  }
+
+  /** Counts from one completion to another, so no checkpoint counts in part. */
+  private double idlePerSecond(JobHandle job) throws InterruptedException {
+    long first = job.lastCompleted() + 2;
+    job.awaitCompleted(first);
+    requests.clear();
+    long begun = System.nanoTime();
+    job.awaitCompleted(first + 3);
+    return (requests.size() - with("/_owner").size()) / ((System.nanoTime() - begun) / 1e9);
+  }
+
   private Fault note(String request) {
     String decoded = URLDecoder.decode(request, StandardCharsets.UTF_8);
-    requests.add(decoded.startsWith("GET ?") ? "LIST " + decoded.substring(4) : decoded);
+    if (!decoded.matches("DELETE .*|POST \\?delete.*")) { // Deletions are free.
+      requests.add(decoded.startsWith("GET ?") ? "LIST " + decoded.substring(4) : decoded);
+    }
     return Fault.NONE;
   }
 
@@ -75,9 +115,11 @@ class S3RequestsIT {
   private boolean isCleanedUp(ClusterOnS3 cluster, long last) {
     List<String> keys = cluster.s3().keys();
     return keys.contains("store/jobs/1/checkpoints/" + last + "/_metadata")
-        && keys.stream().noneMatch(key -> key.contains("pending"))
-        && with("/checkpoints/" + (last - RETAINED) + "/").stream()
-            .anyMatch(request -> request.startsWith("LIST"));
+        && keys.stream()
+            .noneMatch(
+                key ->
+                    key.contains("pending")
+                        || key.contains("/checkpoints/" + (last - RETAINED) + "/"));
   }
 
   /** Follows the files of one checkpoint from their upload to their deletion. */
@@ -90,6 +132,15 @@ class S3RequestsIT {
     add("the proof of its commit", matching(".*" + Pattern.quote(mark)));
     String known = ".*(/checkpoints/[0-9]+(/.*)?|/segments/.+seg|out/\\w+/[^&]+|/_owner)";
     assertEquals(List.of(), requests.stream().filter(one -> !one.matches(known)).toList());
+  }
+
+  private void countFrequent(JobHandle job) throws InterruptedException {
+    job.set("intervalMillis", 100);
+    long id = job.lastCompleted() + 10;
+    job.awaitCompleted(id + 10 * RETAINED);
+    add(
+        "a frequent checkpoint, with one segment",
+        matching(".*(/checkpoints/" + id + "(/.*)?|/segments/" + id + "-.*)"));
   }
 
   private void countIdle(double minutes) {

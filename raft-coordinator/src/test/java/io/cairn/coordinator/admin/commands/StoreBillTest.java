@@ -17,14 +17,18 @@ final class StoreBillTest {
     JobSettings goal = USUAL.with(Setting.COMMIT_GOAL_MILLIS, 500);
     assertEquals(
         Optional.of(
-            "a checkpoint every 250 ms, as the commit goal may need, costs about $240 a month in"
-                + " requests at AWS's prices for S3, and a quarter more for each further agent; to"
+            "a checkpoint every 250 ms, as the commit goal may need, costs about $50 a month in"
+                + " requests at AWS's prices for S3, and as much for each further agent; to"
                 + " pay less, raise commitGoalMillis or use HDFS"),
         StoreBill.warning("s3a://bucket/cairn", goal));
     assertTrue(
         StoreBill.warning("s3a://b", USUAL.with(Setting.INTERVAL_MILLIS, 20))
             .orElseThrow()
-            .contains("$600"));
+            .contains("$320"));
+    assertTrue(
+        StoreBill.warning("s3a://b", USUAL.with(Setting.INTERVAL_MILLIS, 500))
+            .orElseThrow()
+            .matches(".*\\$80 .* a third more .*"));
     assertEquals(Optional.empty(), StoreBill.warning("hdfs://names/cairn", goal));
     assertEquals(Optional.empty(), StoreBill.warning("s3a://b", USUAL));
     assertEquals(

@@ -30,9 +30,10 @@ public final class FrequentCheckpoints {
   }
 
   /**
-   * Overlapping checkpoints gain nothing, because their base is too old to name the open segment.
+   * Returns whether the settings ask for frequent checkpoints. Overlapping ones gain nothing,
+   * because their base is too old to name the open segment.
    */
-  private static boolean areSet(JobSettings policy) {
+  public static boolean areSet(JobSettings policy) {
     return policy.concurrency() == 1
         && policy.nominalIntervalMillis() <= MAX_INTERVAL_MILLIS
         && policy.get(Setting.MIN_PAUSE_MILLIS) <= MAX_INTERVAL_MILLIS;
