@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
     name = "commit",
     description = {
       "Measures how long a record waits for its exactly-once commit, for one Flink program on Cairn"
-          + " and on Flink. The job updates 2,000 values of 1 kB in a second. The first round tries"
+          + " and on Flink. The job updates values of 1 kB at a fixed rate. The first round tries"
           + " every interval, and the others repeat the best one of each engine."
     },
     mixinStandardHelpOptions = true)
@@ -47,8 +47,8 @@ public final class CommitCommand implements Callable<Integer> {
       names = "--engines",
       split = ",",
       paramLabel = "ENGINE",
-      description = "The engines (all): ${COMPLETION-CANDIDATES}.")
-  private List<Engine> engines = List.of(Engine.values());
+      description = "The engines (CAIRN,CHANGELOG): ${COMPLETION-CANDIDATES}.")
+  private List<Engine> engines = List.of(Engine.CAIRN, Engine.CHANGELOG);
 
   @Option(names = "--megabytes", split = ",", description = "The sizes of the state (10,1000).")
   private List<Integer> sizes = List.of(10, COST_MEGABYTES);
@@ -60,9 +60,19 @@ public final class CommitCommand implements Callable<Integer> {
   private Store.Kind store = Store.Kind.HDFS;
 
   @Option(
-      names = "--kafka",
-      description = "Runs the job from Kafka to Kafka, and measures at a read_committed consumer.")
-  private boolean kafka;
+      names = "--sink",
+      description =
+          "The sink (NONE): ${COMPLETION-CANDIDATES}. With a real one, the job reads Kafka.")
+  private CommitRun.Sink sink = CommitRun.Sink.NONE;
+
+  @Option(
+      names = "--rate",
+      defaultValue = "2000",
+      description = "Updates in a second (${DEFAULT-VALUE}).")
+  private int rate;
+
+  @Option(names = "--agents", defaultValue = "1", description = "Of Cairn (${DEFAULT-VALUE}).")
+  private int agents;
 
   @Option(names = "--rounds", defaultValue = "3", description = "Of all (${DEFAULT-VALUE}).")
   private int rounds;
@@ -80,9 +90,15 @@ public final class CommitCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    if (engines.contains(Engine.CAIRN_API) && sink == CommitRun.Sink.NONE) {
+      throw new IllegalArgumentException(
+          "CAIRN_API needs a real sink; give --sink KAFKA or POSTGRES");
+    }
     BenchReport report = new BenchReport("commit");
     report.setting("store", store);
-    report.setting("kafka", kafka);
+    report.setting("sink", sink);
+    report.setting("rate", rate);
+    report.setting("agents", agents);
     report.setting("rounds", rounds + " of " + seconds + " s, each after " + warmup + " s");
     work.run(
         directory -> {
@@ -110,7 +126,8 @@ public final class CommitCommand implements Callable<Integer> {
 
   private void measure(int megabytes, Path directory) throws IOException, InterruptedException {
     CommitRun run =
-        new CommitRun(store, kafka, Duration.ofSeconds(warmup), Duration.ofSeconds(seconds));
+        new CommitRun(
+            store, sink, rate, agents, Duration.ofSeconds(warmup), Duration.ofSeconds(seconds));
     List<Setup> setups = new ArrayList<>();
     intervals.forEach(
         interval -> engines.forEach(engine -> setups.add(new Setup(engine, megabytes, interval))));
@@ -121,20 +138,22 @@ public final class CommitCommand implements Callable<Integer> {
         System.err.printf(
             Locale.ROOT,
             "%s: p50 %.0f ms, p99 %.0f ms%n  %.1f commits a second, %.2f cores, %.2f calls of the"
-                + " NameNode for a commit%n",
+                + " NameNode for a commit, $%.0f a month%n",
             setup,
             result.medianMillis(),
             result.p99Millis(),
             result.commitsPerSecond(),
             result.cores(),
-            result.nameNodeCallsPerCommit());
+            result.nameNodeCallsPerCommit(),
+            result.dollarsPerMonth());
       }
       setups.removeIf(one -> !one.equals(best(one.engine(), megabytes)) && !showsCost(one));
     }
   }
 
   private static boolean showsCost(Setup setup) {
-    return setup.engine() != Engine.ROCKSDB && setup.equals(forCost(setup.engine()));
+    return (setup.engine() == Engine.CAIRN || setup.engine() == Engine.CHANGELOG)
+        && setup.equals(forCost(setup.engine()));
   }
 
   private static Setup forCost(Engine engine) {
@@ -162,9 +181,32 @@ public final class CommitCommand implements Callable<Integer> {
     return median(one, figure) / median(other, figure);
   }
 
-  /** Only the job without Kafka, on HDFS with one DataNode, has targets. */
-  private @Nullable Target atMost(double bound) {
-    return store == Store.Kind.HDFS && !kafka ? Target.atMost(bound) : null;
+  /** Only the job without a real sink has targets. */
+  private @Nullable Target atMost(Store.Kind on, double bound) {
+    return store == on && sink == CommitRun.Sink.NONE ? Target.atMost(bound) : null;
+  }
+
+  private @Nullable Target atMost(double onHdfs, double onS3) {
+    return store == Store.Kind.S3 ? atMost(store, onS3) : atMost(Store.Kind.HDFS, onHdfs);
+  }
+
+  /**
+   * Compares the bills at the longest interval at which Cairn commits as soon as Flink at its best.
+   */
+  private void publishBill(Setup flink, String suffix, BenchReport report) {
+    results.keySet().stream()
+        .filter(
+            one ->
+                one.engine() == Engine.CAIRN
+                    && one.megabytes() == flink.megabytes()
+                    && ratio(one, flink, Result::medianMillis) <= 1)
+        .max(Comparator.comparingInt(Setup::intervalMillis))
+        .ifPresent(
+            cairn ->
+                report.metric(
+                    "bill" + suffix,
+                    ratio(cairn, flink, Result::dollarsPerMonth),
+                    atMost(Store.Kind.S3, 0.2)));
   }
 
   private void publish(int megabytes, BenchReport report) {
@@ -184,21 +226,25 @@ public final class CommitCommand implements Callable<Integer> {
     Setup cairn = best(Engine.CAIRN, megabytes);
     if (megabytes != sizes.get(0)) {
       double growth = ratio(cairn, best(Engine.CAIRN, sizes.get(0)), Result::medianMillis);
-      report.metric("p50With" + size + "To" + sizes.get(0) + "MB", growth, atMost(1.3));
+      report.metric(
+          "p50With" + size + "To" + sizes.get(0) + "MB", growth, atMost(Store.Kind.HDFS, 1.3));
     }
     if (engines.contains(Engine.CHANGELOG)) {
       Setup flink = best(Engine.CHANGELOG, megabytes);
       String suffix = "ToChangelog" + size;
-      report.metric("p50" + suffix, ratio(cairn, flink, Result::medianMillis), atMost(0.5));
-      report.metric("p99" + suffix, ratio(cairn, flink, Result::p99Millis), atMost(0.7));
+      report.metric("p50" + suffix, ratio(cairn, flink, Result::medianMillis), atMost(0.25, 0.35));
+      report.metric("p99" + suffix, ratio(cairn, flink, Result::p99Millis), atMost(0.4, 0.5));
+      if (store == Store.Kind.S3) {
+        publishBill(flink, suffix, report);
+      }
     }
     Setup costly = forCost(Engine.CAIRN);
     if (megabytes == COST_MEGABYTES && results.containsKey(costly)) {
       double calls = median(costly, Result::nameNodeCallsPerCommit);
-      report.metric("nameNodeCallsPerCheckpoint", calls, atMost(0.5));
+      report.metric("nameNodeCallsPerCheckpoint", calls, atMost(Store.Kind.HDFS, 0.5));
       if (engines.contains(Engine.CHANGELOG)) {
         double cores = ratio(costly, forCost(Engine.CHANGELOG), Result::cores);
-        report.metric("processorTimeToChangelog", cores, atMost(1));
+        report.metric("processorTimeToChangelog", cores, atMost(Store.Kind.HDFS, 1));
       }
     }
   }

@@ -3,6 +3,8 @@ package io.cairn.benchmarks.commit;
 import io.cairn.agent.Directories;
 import io.cairn.benchmarks.report.Contender;
 import io.cairn.benchmarks.sqlcluster.CairnCluster;
+import io.cairn.jdbc.Database;
+import io.cairn.kafka.Kafka;
 import io.cairn.process.launch.ChildProcess;
 import io.cairn.process.launch.Launch;
 import io.cairn.process.launch.Signal;
@@ -15,24 +17,40 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.apache.kafka.clients.producer.Producer;
+import org.postgresql.Driver;
 
 /**
  * One run of the job on one engine, with new processes and a new store.
  *
- * @param kafka whether the job reads from and writes to Kafka
+ * @param perSecond how many values the job updates in a second
+ * @param agents how many agents Cairn has; the parallelism is the same, but at least 2
  */
-record CommitRun(Store.Kind store, boolean kafka, Duration warmup, Duration measured) {
+record CommitRun(
+    Store.Kind store, Sink sink, int perSecond, int agents, Duration warmup, Duration measured) {
   static final String MAIN = "io.cairn.benchmarks.sql.CommitWaitJob";
   private static final int KEYS_PER_MEGABYTE = 1_000;
-  private static final int UPDATES_PER_SECOND = 2_000;
+  static final String NONE = "none";
   private static final int HEAP_MIB = 2_048;
   private static final int STATE_MIB = 512;
+  private static final Duration MONTH = Duration.ofDays(30);
   private static final Duration FILLING = Duration.ofMinutes(20);
   private static final Duration LONGEST_WAIT = Duration.ofMinutes(3);
 
+  enum Sink {
+    /** The job generates its input, and notes when it may commit. */
+    NONE,
+    /** From Kafka to a {@code read_committed} consumer. */
+    KAFKA,
+    /** From Kafka to a reader of a table. */
+    POSTGRES
+  }
+
   enum Engine {
-    /** Three coordinators and one agent. */
+    /** The Flink program on Cairn, with three coordinators. */
     CAIRN,
+    /** The same job in Cairn's own API, which needs a real sink. */
+    CAIRN_API,
     /** Flink in one process without high availability, with RocksDB and its changelog. */
     CHANGELOG,
     /** The same with RocksDB alone. */
@@ -57,7 +75,8 @@ record CommitRun(Store.Kind store, boolean kafka, Duration warmup, Duration meas
       double p99Millis,
       double commitsPerSecond,
       double cores,
-      double nameNodeCallsPerCommit) {}
+      double nameNodeCallsPerCommit,
+      double dollarsPerMonth) {}
 
   private record Running(List<Long> pids, Closeable processes) implements Closeable {
     @Override
@@ -70,24 +89,43 @@ record CommitRun(Store.Kind store, boolean kafka, Duration warmup, Duration meas
     Path directory = Files.createTempDirectory(work, "run-");
     Path samples = Files.createDirectory(directory.resolve("samples"));
     long keys = (long) setup.megabytes() * KEYS_PER_MEGABYTE;
-    List<String> job = new ArrayList<>(List.of("" + samples, "" + keys, "" + UPDATES_PER_SECOND));
+    List<String> job = new ArrayList<>(List.of("" + samples, "" + keys, "" + perSecond));
     Result result;
     try (Store servers = Store.start(store, directory.resolve("store"));
-        KafkaEnds ends = kafka ? KafkaEnds.start(directory.resolve("kafka")) : null) {
+        KafkaEnds ends =
+            sink == Sink.NONE ? null : KafkaEnds.start(directory.resolve("kafka"), parallelism());
+        PostgresEnd table =
+            sink == Sink.POSTGRES
+                ? PostgresEnd.start(directory.resolve("database"), samples)
+                : null) {
+      String broker = ends == null ? NONE : ends.address();
+      String database = table == null ? NONE : table.url();
       job.addAll(
           List.of(
-              ends == null ? "none" : ends.address(),
+              broker,
+              database,
+              "parallelism.default=" + parallelism(),
               "state.backend.type=rocksdb",
               "execution.checkpointing.incremental=true",
               "execution.checkpointing.interval=" + setup.intervalMillis() + "ms",
               "execution.buffer-timeout.interval=5ms"));
       Map<String, String> environment = servers.environment(directory.resolve("hadoop"));
       try (Running engine =
-          setup.engine() == Engine.CAIRN
-              ? onCairn(job, servers, environment)
-              : onFlink(setup.engine(), job, servers, environment, directory)) {
+          switch (setup.engine()) {
+            case CAIRN -> onCairn(servers, environment, cluster -> cluster.run(MAIN, job));
+            case CAIRN_API ->
+                onCairn(
+                    servers,
+                    environment,
+                    cluster -> {
+                      submitOwn(cluster, broker, database, parallelism());
+                      cluster.job().set("intervalMillis", setup.intervalMillis());
+                    });
+            case CHANGELOG, ROCKSDB ->
+                onFlink(setup.engine(), job, servers, environment, directory);
+          }) {
         if (ends != null) {
-          ends.begin(keys, () -> UPDATES_PER_SECOND, samples);
+          ends.begin(keys, () -> perSecond, samples);
         }
         result = watch(engine, servers, samples);
       }
@@ -96,13 +134,39 @@ record CommitRun(Store.Kind store, boolean kafka, Duration warmup, Duration meas
     return result;
   }
 
-  private static Running onCairn(List<String> job, Store servers, Map<String, String> environment)
+  private int parallelism() {
+    return Math.max(2, agents);
+  }
+
+  /** Submits the job of Cairn's own API. */
+  static void submitOwn(CairnCluster cluster, String broker, String database, int parallelism)
+      throws IOException, InterruptedException {
+    cluster.run(
+        UpdatesJob.class,
+        Map.of("kafka", broker, "database", database, "parallelism", "" + parallelism),
+        UpdatesJob.class,
+        Kafka.class,
+        Producer.class,
+        Database.class,
+        Driver.class);
+  }
+
+  private interface Submission {
+    void to(CairnCluster cluster) throws IOException, InterruptedException;
+  }
+
+  private Running onCairn(Store servers, Map<String, String> environment, Submission job)
       throws IOException, InterruptedException {
     CairnCluster cluster =
         CairnCluster.startOn(
-            servers.root() + "/cairn", servers.settings(), environment, HEAP_MIB, STATE_MIB);
+            servers.root() + "/cairn",
+            servers.settings(),
+            environment,
+            agents,
+            HEAP_MIB,
+            STATE_MIB);
     try {
-      cluster.run(MAIN, job);
+      job.to(cluster);
       return new Running(cluster.pids(), cluster);
     } catch (IOException | InterruptedException | RuntimeException e) {
       cluster.close();
@@ -141,12 +205,14 @@ record CommitRun(Store.Kind store, boolean kafka, Duration warmup, Duration meas
     var unused = awaitPassing(0, FILLING, samples, pids);
     Thread.sleep(warmup.toMillis());
     double calls = -servers.nameNodeCalls();
+    double dollars = -servers.dollars();
     double processorMillis = -processorMillis(pids);
     long from = System.currentTimeMillis();
     Thread.sleep(measured.toMillis());
     long to = System.currentTimeMillis();
     processorMillis += processorMillis(pids);
     calls += servers.nameNodeCalls();
+    dollars += servers.dollars();
     Waits waits = awaitPassing(to, LONGEST_WAIT, samples, pids);
     double commits = waits.commits(writers(), from, to);
     return new Result(
@@ -154,11 +220,12 @@ record CommitRun(Store.Kind store, boolean kafka, Duration warmup, Duration meas
         waits.percentile(99, from, to),
         commits * 1e3 / (to - from),
         processorMillis / (to - from),
-        calls / commits);
+        calls / commits,
+        dollars * MONTH.toMillis() / (to - from));
   }
 
   private int writers() {
-    return kafka ? 1 : 2;
+    return sink == Sink.NONE ? parallelism() : 1;
   }
 
   /** Waits until the updates that were due by this time have been committed. */

@@ -8,7 +8,6 @@ import io.cairn.benchmarks.report.ReportOptions;
 import io.cairn.benchmarks.report.Target;
 import io.cairn.benchmarks.report.WorkOptions;
 import io.cairn.benchmarks.sqlcluster.CairnCluster;
-import io.cairn.kafka.Kafka;
 import io.cairn.localcluster.JobHandle;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +17,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import org.apache.kafka.clients.producer.Producer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -112,25 +110,28 @@ public final class GoalCommand implements Callable<Integer> {
   private void measure(Api api, Path directory) throws IOException, InterruptedException {
     Path samples = Files.createDirectory(directory.resolve("samples"));
     try (Store servers = Store.start(store, directory.resolve("store"));
-        KafkaEnds ends = KafkaEnds.start(directory.resolve("kafka"));
+        KafkaEnds ends = KafkaEnds.start(directory.resolve("kafka"), 2);
         CairnCluster cluster =
             CairnCluster.startOn(
                 servers.root() + "/cairn",
                 servers.settings(),
                 servers.environment(directory.resolve("hadoop")),
+                1,
                 2_048,
                 512)) {
       if (api == Api.CAIRN) {
-        cluster.run(
-            UpdatesJob.class,
-            Map.of("kafka", ends.address()),
-            UpdatesJob.class,
-            Kafka.class,
-            Producer.class);
+        CommitRun.submitOwn(cluster, ends.address(), CommitRun.NONE, 2);
       } else {
         cluster.run(
             CommitRun.MAIN,
-            List.of("" + samples, "" + KEYS, "0", ends.address(), "cairn.commit-goal=200ms"));
+            List.of(
+                "" + samples,
+                "" + KEYS,
+                "0",
+                ends.address(),
+                CommitRun.NONE,
+                "parallelism.default=2",
+                "cairn.commit-goal=200ms"));
       }
       JobHandle job = cluster.job();
       job.set("commitGoalMillis", 200);

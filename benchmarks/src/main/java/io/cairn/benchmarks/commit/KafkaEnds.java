@@ -30,24 +30,25 @@ import org.apache.kafka.common.serialization.StringSerializer;
  */
 final class KafkaEnds implements Closeable {
   /** One partition for each source task. The updates of a key stay in one, behind its filling. */
-  private static final int PARTITIONS = 2;
+  private final int partitions;
 
   private final KafkaServer broker;
   private final ExecutorService threads = Executors.newFixedThreadPool(2);
 
   private volatile long batchMillis = 1;
 
-  private KafkaEnds(KafkaServer broker) {
+  private KafkaEnds(KafkaServer broker, int partitions) {
+    this.partitions = partitions;
     this.broker = broker;
   }
 
   /** Starts the broker, and creates the topics. */
-  static KafkaEnds start(Path directory) throws IOException, InterruptedException {
+  static KafkaEnds start(Path directory, int partitions) throws IOException, InterruptedException {
     KafkaServer broker = KafkaServer.start(Files.createDirectory(directory));
     try (KafkaTopics topics = new KafkaTopics(broker)) {
-      topics.create("in", PARTITIONS);
+      topics.create("in", partitions);
       topics.create("out", 1);
-      return new KafkaEnds(broker);
+      return new KafkaEnds(broker, partitions);
     } catch (ExecutionException e) {
       broker.close();
       throw new IOException("the topics could not be created", e);
@@ -106,9 +107,9 @@ final class KafkaEnds implements Closeable {
     }
   }
 
-  private static void send(KafkaProducer<String, String> producer, long key, long due) {
+  private void send(KafkaProducer<String, String> producer, long key, long due) {
     var unused =
-        producer.send(new ProducerRecord<>("in", (int) (key % PARTITIONS), null, key + " " + due));
+        producer.send(new ProducerRecord<>("in", (int) (key % partitions), null, key + " " + due));
   }
 
   private void consume(Path file) throws IOException {

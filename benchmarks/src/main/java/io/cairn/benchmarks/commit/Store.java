@@ -7,7 +7,7 @@ import io.cairn.cli.hdfs.HdfsPair;
 import io.cairn.cli.hdfs.HdfsProcesses;
 import io.cairn.cli.hdfs.HdfsServers;
 import io.cairn.process.FreePorts;
-import io.cairn.servers.S3Server;
+import io.cairn.servers.MemoryS3;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,7 +61,7 @@ record Store(
     HDFS,
     /** Two NameNodes, three JournalNodes and three DataNodes. */
     REPLICATED_HDFS,
-    /** The server S3Mock on this machine. */
+    /** A server on this machine with the delays of S3. */
     S3,
     DIRECTORY
   }
@@ -80,8 +80,8 @@ record Store(
             pair.clientSettings().getOrDefault("dfs.namenode.http-address.pair.namenode1", ""));
       }
       case S3 -> {
-        S3Server s3 = S3Server.start(directory);
-        yield new Store("s3a://" + S3Server.BUCKET, withClient(s3.client()), List.of(), "", s3);
+        DelayedS3 s3 = new DelayedS3();
+        yield new Store("s3a://" + MemoryS3.BUCKET, withClient(s3.client()), List.of(), "", s3);
       }
       case DIRECTORY -> new Store("file://" + directory, CLIENT, List.of(), "", () -> {});
     };
@@ -102,6 +102,11 @@ record Store(
   Map<String, String> environment(Path directory) throws IOException {
     HdfsProcesses.write(settings, Files.createDirectory(directory).resolve("core-site.xml"));
     return Map.of("HADOOP_CONF_DIR", directory.toString());
+  }
+
+  /** Returns the price of all requests to S3, or NaN on another store. */
+  double dollars() {
+    return servers instanceof DelayedS3 s3 ? s3.dollars() : Double.NaN;
   }
 
   /** Returns how many calls the NameNode has served, or NaN if there is none. */

@@ -9,12 +9,13 @@ import io.cairn.api.Output;
 import io.cairn.api.Serializers;
 import io.cairn.api.ValueState;
 import io.cairn.formats.Messages;
+import io.cairn.jdbc.Database;
 import io.cairn.kafka.Kafka;
 import java.util.SplittableRandom;
 
-/** Does what the Flink program of these benchmarks does with Kafka, in Cairn's own API. */
+/** Does what the Flink program of these benchmarks does with real sinks, in Cairn's own API. */
 public final class UpdatesJob implements Job {
-  private static final int PARALLELISM = 2;
+
   private static final int VALUE_BYTES = 1_000;
 
   /** The wait of every tenth update is measured. */
@@ -23,11 +24,23 @@ public final class UpdatesJob implements Job {
   @Override
   public void define(JobBuilder job, JobArguments arguments) {
     Kafka kafka = Kafka.at(arguments.text("kafka"));
-    job.source("in", PARALLELISM, kafka.source("in", Messages.text()), Serializers.string())
-        .keyBy(line -> line.substring(0, line.indexOf(' ')), Serializers.string())
-        .process("values", PARALLELISM, Values::new, Serializers.string())
-        .sink("out", PARALLELISM, kafka.sink("out", Messages.text()));
+    String database = arguments.text("database");
+    int parallelism = Integer.parseInt(arguments.text("parallelism"));
+    var sampled =
+        job.source("in", parallelism, kafka.source("in", Messages.text()), Serializers.string())
+            .keyBy(line -> line.substring(0, line.indexOf(' ')), Serializers.string())
+            .process("values", parallelism, Values::new, Serializers.string());
+    if (database.startsWith("jdbc:")) {
+      sampled
+          .map(due -> new Row(Long.parseLong(due)), Serializers.records(Row.class))
+          .sink("out", parallelism, Database.at(database).insert(Row.class, "sampled"));
+    } else {
+      sampled.sink("out", parallelism, kafka.sink("out", Messages.text()));
+    }
   }
+
+  /** A row of the table. */
+  public record Row(long due) {}
 
   /** Replaces the value of each updated key, and emits the due times of a sample. */
   private static final class Values implements KeyedOperator<String, String, String> {

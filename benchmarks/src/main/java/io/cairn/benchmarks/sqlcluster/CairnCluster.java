@@ -37,6 +37,7 @@ public final class CairnCluster implements SqlEngine {
           "(flink-(?!statebackend|dstl|rpc-akka|shaded-zoo)|kafka-clients|zstd-jni|jackson-"
               + "|scala-(?!compiler)|kryo"
               + "|minlog|reflectasm|objenesis|javassist|snappy|lz4|icu4j"
+              + "|postgresql|openlineage"
               + "|snakeyaml-engine|commons-|cairn-flink-nexmark|cairn-examples).*");
 
   private static final Pattern PAUSES =
@@ -76,7 +77,7 @@ public final class CairnCluster implements SqlEngine {
   }
 
   /**
-   * Starts a cluster with one agent on an existing store.
+   * Starts a cluster on an existing store.
    *
    * @param hadoop the properties of Hadoop's client
    * @param environment further variables for all processes
@@ -85,13 +86,14 @@ public final class CairnCluster implements SqlEngine {
       String store,
       Map<String, String> hadoop,
       Map<String, String> environment,
+      int agents,
       int heapMebibytes,
       int stateMebibytes)
       throws IOException, InterruptedException {
     Memory memory = new Memory(heapMebibytes, stateMebibytes);
     return start(
         Path.of(System.getProperty("cairn.home")),
-        plan(1, 4, memory),
+        plan(agents, agents == 1 ? 4 : 2, memory),
         memory,
         environment,
         processes -> {

@@ -22,6 +22,9 @@ import org.apache.flink.api.java.tuple.Tuple2;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.configuration.CoreOptions;
 import org.apache.flink.connector.base.DeliveryGuarantee;
+import org.apache.flink.connector.jdbc.JdbcExactlyOnceOptions;
+import org.apache.flink.connector.jdbc.JdbcExecutionOptions;
+import org.apache.flink.connector.jdbc.core.datastream.sink.JdbcSink;
 import org.apache.flink.connector.kafka.sink.KafkaRecordSerializationSchema;
 import org.apache.flink.connector.kafka.sink.KafkaSink;
 import org.apache.flink.connector.kafka.sink.TransactionNamingStrategy;
@@ -35,6 +38,7 @@ import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.streaming.api.functions.KeyedProcessFunction;
 import org.apache.flink.streaming.api.functions.source.legacy.RichParallelSourceFunction;
 import org.apache.flink.util.Collector;
+import org.postgresql.xa.PGXADataSource;
 
 /**
  * The Flink program of {@code bin/bench commit}, which runs unchanged on Flink and on Cairn. It
@@ -44,7 +48,6 @@ import org.apache.flink.util.Collector;
 @SuppressWarnings("deprecation") // Only a source function can wait for the millisecond of a record.
 public final class CommitWaitJob {
   private static final int VALUE_BYTES = 1_000;
-  private static final int PARALLELISM = 2;
 
   /** The wait of every tenth update is measured. */
   private static final int SAMPLE = 10;
@@ -60,14 +63,15 @@ public final class CommitWaitJob {
   /**
    * Runs until it is killed. Each task appends a line {@code DUE COMMITTED} for each sampled update
    * to its file in the directory. With a broker, the updates come from the topic {@code in}, and
-   * the due times go to the topic {@code out} instead.
+   * the due times go to the topic {@code out} instead, or to the table {@code sampled} of a
+   * database.
    *
-   * @param args {@code DIRECTORY KEYS PER-SECOND BROKER}, where the broker may be {@code none}, and
-   *     Flink's settings, each as {@code KEY=VALUE}
+   * @param args {@code DIRECTORY KEYS PER-SECOND BROKER DATABASE}, where the last two may be {@code
+   *     none}, and Flink's settings, each as {@code KEY=VALUE}
    */
   public static void main(String[] args) throws Exception {
     Configuration settings = new Configuration();
-    for (int i = 4; i < args.length; i++) {
+    for (int i = 5; i < args.length; i++) {
       String[] setting = args[i].split("=", 2);
       settings.setString(setting[0], setting[1]);
     }
@@ -76,7 +80,7 @@ public final class CommitWaitJob {
       FileSystem.initialize(settings, null);
     }
     StreamExecutionEnvironment env = StreamExecutionEnvironment.getExecutionEnvironment(settings);
-    env.setParallelism(PARALLELISM);
+
     String broker = args[3];
     boolean generated = broker.equals("none");
     DataStream<Tuple2<Long, Long>> updates =
@@ -88,6 +92,8 @@ public final class CommitWaitJob {
         updates.keyBy(update -> update.f0, Types.LONG).process(new Values(), Types.LONG);
     if (generated) {
       sampled.flatMap(new Commits(args[0]), Types.LONG);
+    } else if (!args[4].equals("none")) {
+      sampled.sinkTo(tableAt(args[4]));
     } else {
       sampled.map(String::valueOf, Types.STRING).sinkTo(sinkAt(broker));
     }
@@ -125,6 +131,20 @@ public final class CommitWaitJob {
                 .setValueSerializationSchema(new SimpleStringSchema())
                 .build())
         .build();
+  }
+
+  private static JdbcSink<Long> tableAt(String url) {
+    return JdbcSink.<Long>builder()
+        .withQueryStatement(
+            "INSERT INTO sampled VALUES (?)", (insert, due) -> insert.setLong(1, due))
+        .withExecutionOptions(JdbcExecutionOptions.builder().withMaxRetries(0).build())
+        .buildExactlyOnce(
+            JdbcExactlyOnceOptions.builder().withTransactionPerConnection(true).build(),
+            () -> {
+              PGXADataSource source = new PGXADataSource();
+              source.setUrl(url);
+              return source;
+            });
   }
 
   /** Emits each key once, and then random keys at their due times. */
