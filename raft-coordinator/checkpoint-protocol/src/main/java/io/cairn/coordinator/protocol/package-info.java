@@ -36,12 +36,18 @@
  * condemned only when no checkpoint holds it, and no later ack may name a file that is not held,
  * unless that file was written for the ack's own checkpoint.
  *
+ * <p>The tasks of a frequent checkpoint <em>store their acks</em> with their snapshots, so it needs
+ * no metadata of its own. Its completion <em>reserves</em> the next id, which the tasks begin
+ * without a request. Such a checkpoint may be whole in the store although no ack has arrived, so it
+ * counts as given up whenever it is aborted.
+ *
  * <h2>The caller's duties</h2>
  *
  * <ol>
  *   <li>Apply the commands of one job in the order of the log, and act only on a state that the log
  *       has committed.
- *   <li>Send {@code Complete} only when the checkpoint's metadata is durable in the store.
+ *   <li>Send {@code Complete} only when the checkpoint's metadata, or each of its acks, is durable
+ *       in the store.
  *   <li>Let the sinks commit only up to the newest completed checkpoint.
  *   <li>Start tasks only after {@code BeginAttempt} was accepted, and restore them from the newest
  *       completed checkpoint. Tell the protocol in which attempt each task began.
