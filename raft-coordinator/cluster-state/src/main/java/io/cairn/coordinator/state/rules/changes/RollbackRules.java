@@ -24,6 +24,7 @@ import io.cairn.coordinator.state.model.UpgradeRequest;
 import io.cairn.coordinator.state.model.UpgradeStatus;
 import io.cairn.coordinator.state.model.VersionHistory;
 import io.cairn.coordinator.state.model.VersionStep;
+import io.cairn.coordinator.state.rules.NewerSavepoints;
 import io.cairn.coordinator.state.rules.ProtocolSteps;
 import io.cairn.coordinator.state.rules.Verdict;
 import io.cairn.coordinator.state.rules.jobs.AttemptEnd;
@@ -262,8 +263,12 @@ public final class RollbackRules {
             .withReasonAt(
                 "returns to the cut of version " + upgrade.request().step().returnsTo(),
                 state.wallMillis());
+    // A savepoint that is ahead becomes the way back, and no sink has committed its output.
+    boolean uncommitted =
+        isUncommitted(job)
+            || job.completed().stream().anyMatch(one -> NewerSavepoints.isAhead(job, one));
     return UpgradeRules.switchOver(
-        next.with(now), now, upgrade.withToCut(new CutReturn(back.origin(), isUncommitted(job))));
+        next.with(now), now, upgrade.withToCut(new CutReturn(back.origin(), uncommitted)));
   }
 
   /** Records a return whose version has completed a checkpoint, and keeps the way back. */
