@@ -38,11 +38,18 @@ record Store(
   /** Cairn's defaults. With Hadoop's own, closing a file may take Flink 400 ms. */
   private static final Map<String, String> CLIENT =
       Map.of(
-          "dfs.client.block.write.locateFollowingBlock.initial.delay.ms", "10",
-          "dfs.client.block.write.locateFollowingBlock.retries", "10",
-          "dfs.client-write-packet-size", "262144",
-          "fs.s3a.performance.flags", "create,delete,mkdir",
-          "fs.s3a.input.stream.type", "classic");
+          "dfs.client.block.write.locateFollowingBlock.initial.delay.ms",
+          "10",
+          "dfs.client.block.write.locateFollowingBlock.retries",
+          "10",
+          "dfs.client-write-packet-size",
+          "262144",
+          "fs.s3a.performance.flags",
+          "create,delete,mkdir",
+          "fs.s3a.path.style.access",
+          "true",
+          "fs.s3a.input.stream.type",
+          "classic");
 
   /** The NameNode counts each call again as "Overall", and a failed one under its exception. */
   private static final Pattern CALLS = Pattern.compile("(?!Overall)\\w+(?<!Exception)NumOps");
