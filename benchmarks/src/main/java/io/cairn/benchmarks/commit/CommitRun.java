@@ -94,10 +94,7 @@ record CommitRun(
     try (Store servers = Store.start(store, directory.resolve("store"));
         KafkaEnds ends =
             sink == Sink.NONE ? null : KafkaEnds.start(directory.resolve("kafka"), parallelism());
-        PostgresEnd table =
-            sink == Sink.POSTGRES
-                ? PostgresEnd.start(directory.resolve("database"), samples)
-                : null) {
+        PostgresEnd table = sink == Sink.POSTGRES ? PostgresEnd.start(samples) : null) {
       String broker = ends == null ? NONE : ends.address();
       String database = table == null ? NONE : table.url();
       job.addAll(

@@ -1,11 +1,13 @@
 package io.cairn.benchmarks.commit;
 
+import io.cairn.agent.Directories;
 import io.cairn.servers.PostgresServer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -17,17 +19,22 @@ final class PostgresEnd implements Closeable {
   private static final long POLL_MILLIS = 2;
 
   private final PostgresServer server;
+  private final Path directory;
   private final Thread reader;
   private volatile boolean closed;
 
-  private PostgresEnd(PostgresServer server, Path file) {
+  private PostgresEnd(PostgresServer server, Path directory, Path file) {
+    this.directory = directory;
     this.server = server;
     this.reader = new Thread(() -> read(file), "postgres-reader");
   }
 
   /** Starts the server and the reader. If the reader fails, the samples stop arriving. */
-  static PostgresEnd start(Path directory, Path samples) throws IOException, InterruptedException {
-    PostgresServer server = PostgresServer.start(Files.createDirectory(directory));
+  static PostgresEnd start(Path samples) throws IOException, InterruptedException {
+    // The server may run as another user, to whom the benchmark's directory is closed.
+    Path directory = Files.createTempDirectory("cairn-bench-postgres-");
+    Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+    PostgresServer server = PostgresServer.start(directory);
     try {
       server.execute("CREATE TABLE sampled (due bigint)");
       // Flink's exactly-once sink needs this setting, which takes a restart.
@@ -37,7 +44,7 @@ final class PostgresEnd implements Closeable {
       server.close();
       throw new IOException("the table could not be created", e);
     }
-    PostgresEnd end = new PostgresEnd(server, samples.resolve("reader"));
+    PostgresEnd end = new PostgresEnd(server, directory, samples.resolve("reader"));
     end.reader.start();
     return end;
   }
@@ -71,5 +78,6 @@ final class PostgresEnd implements Closeable {
   public void close() throws IOException {
     closed = true;
     server.close();
+    Directories.delete(directory);
   }
 }
