@@ -177,7 +177,7 @@ final class NameCheck {
       world.count("name continued");
       JobState last = before.jobNamed(name);
       CheckpointId from = SavepointMoves.idsBegin(job);
-      // From format level 16 on, a newer savepoint is continued, and no longer passed over.
+      // A name continues from such a savepoint at format level 16, and from before it below that.
       if (last != null
           && last.completed().stream()
               .anyMatch(
