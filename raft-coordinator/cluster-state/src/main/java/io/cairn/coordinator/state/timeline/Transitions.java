@@ -10,6 +10,7 @@ import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.rules.Change;
 import io.cairn.coordinator.state.setting.SettingsChange;
+import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -106,14 +107,27 @@ public interface Transitions {
     if (before == null) {
       after.checkpoints().values().forEach(checkpoint -> checkpoint(after, checkpoint));
     } else if (before.checkpoints().all().sum(true) != after.checkpoints().all().sum(true)) {
-      for (CheckpointState old : before.checkpoints().live().values()) {
-        CheckpointState now = after.checkpoint(old.id());
-        if (now != null && now.status() != old.status()) {
-          checkpoint(after, now);
-        }
-      }
+      compareLive(before, after);
       after.checkpoints().since(before.lastCheckpoint()).forEach(fresh -> checkpoint(after, fresh));
     }
     job(before, after);
+  }
+
+  /**
+   * Hundreds of frequent checkpoints may wait for their deletion, so none that stays is looked up.
+   */
+  private void compareLive(JobState before, JobState after) {
+    Iterator<CheckpointState> staying = after.checkpoints().live().values().iterator();
+    CheckpointState next = staying.hasNext() ? staying.next() : null;
+    for (CheckpointState old : before.checkpoints().live().values()) {
+      while (next != null && next.id().compareTo(old.id()) < 0) {
+        next = staying.hasNext() ? staying.next() : null;
+      }
+      CheckpointState now =
+          next != null && next.id().equals(old.id()) ? next : after.checkpoint(old.id());
+      if (now != null && now.status() != old.status()) {
+        checkpoint(after, now);
+      }
+    }
   }
 }
