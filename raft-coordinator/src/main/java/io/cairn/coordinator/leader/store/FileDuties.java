@@ -32,10 +32,10 @@ public final class FileDuties {
   static final int MAX_CHECKPOINTS_AT_ONCE = 256;
 
   /**
-   * Frequent checkpoints get no metadata files until none has completed for four times their
-   * longest interval.
+   * Frequent checkpoints get no metadata files until none has completed for twice their longest
+   * interval.
    */
-  static final long PAUSE_MILLIS = 4 * FrequentCheckpoints.MAX_INTERVAL_MILLIS;
+  static final long PAUSE_MILLIS = 1_000;
 
   private FileDuties() {}
 

@@ -17,8 +17,8 @@ import io.cairn.coordinator.state.setting.Setting;
  * docs/decisions/acks-in-segments.md.
  */
 public final class FrequentCheckpoints {
-  /** A metadata file takes about 100 ms, which hardly matters at a longer interval than this. */
-  public static final long MAX_INTERVAL_MILLIS = 250;
+  /** On S3, metadata files add 100 ms to the wait and triple the bill. Both matter below 500 ms. */
+  public static final long MAX_INTERVAL_MILLIS = 499;
 
   private FrequentCheckpoints() {}
 
