@@ -8,6 +8,7 @@ import io.cairn.chaos.NightFaults.Injected;
 import io.cairn.chaos.cluster.ChaosClusterPlan;
 import io.cairn.chaos.cluster.Prerequisites;
 import io.cairn.chaos.cluster.ProcessBackend;
+import io.cairn.chaos.cluster.StoreKind;
 import io.cairn.chaos.nemesis.Need;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
@@ -91,7 +92,7 @@ class NightIT {
         needs.add(need);
       }
     }
-    ChaosClusterPlan cluster = new ChaosClusterPlan(3, 3, false, false, needs, 1);
+    ChaosClusterPlan cluster = new ChaosClusterPlan(3, 3, false, StoreKind.FILE, needs, 1);
     try (ProcessBackend around = ProcessBackend.of(cluster, directory);
         FlightDelaysRun run =
             FlightDelaysRun.start(

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.chaos.cluster.ChaosClusterPlan;
 import io.cairn.chaos.cluster.Prerequisites;
 import io.cairn.chaos.cluster.ProcessBackend;
+import io.cairn.chaos.cluster.StoreKind;
 import io.cairn.chaos.faults.disk.SmallDisk;
 import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.chaos.faults.net.LinkState;
@@ -76,7 +77,7 @@ class VerdictIT {
     if (new Prerequisites(false, false).reason(Need.DISKS).isEmpty()) {
       needs.add(Need.DISKS);
     }
-    ChaosClusterPlan cluster = new ChaosClusterPlan(3, 2, false, false, needs, 1);
+    ChaosClusterPlan cluster = new ChaosClusterPlan(3, 2, false, StoreKind.FILE, needs, 1);
     try (ProcessBackend around = ProcessBackend.of(cluster, disks);
         FlightDelaysRun run =
             FlightDelaysRun.start(

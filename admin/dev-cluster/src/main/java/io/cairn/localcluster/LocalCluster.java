@@ -1,6 +1,7 @@
 package io.cairn.localcluster;
 
 import io.cairn.admin.AdminClient;
+import io.cairn.agent.Directories;
 import io.cairn.cli.hdfs.EmbeddedHdfsMain;
 import io.cairn.process.HostPort;
 import io.cairn.process.VisibleText;
@@ -126,6 +127,21 @@ public final class LocalCluster implements JobHandle.Cluster, Closeable {
   public void startOn(String root) throws IOException, InterruptedException {
     store = root;
     startNodes();
+  }
+
+  /**
+   * Starts a new cluster with empty disks, at the addresses of the plan. All coordinators and
+   * agents must have ended.
+   *
+   * @param root the root of the new cluster's store
+   */
+  public void startAfresh(String root) throws IOException, InterruptedException {
+    for (String id : Stream.concat(members.keySet().stream(), workers.keySet().stream()).toList()) {
+      Directories.delete(dataDir(id));
+    }
+    members.keySet().retainAll(plan.coordinators());
+    admin = null;
+    startOn(root);
   }
 
   /**

@@ -80,7 +80,7 @@ final class NodeConfigs {
   /** Returns the lines with which a process reaches its store. */
   static String hadoop(String store, Map<String, String> settings) {
     StringBuilder yaml = new StringBuilder();
-    if (store.startsWith("hdfs:")) {
+    if (store.startsWith("hdfs:") || !settings.equals(HADOOP)) {
       line(yaml, "hadoop:");
       settings.forEach((key, value) -> line(yaml, "  " + key + ": " + quoted(value)));
     }

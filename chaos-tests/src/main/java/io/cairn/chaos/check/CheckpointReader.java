@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * Reads every completed checkpoint back from the blob store while faults are being injected.
@@ -32,7 +33,8 @@ import java.util.TreeMap;
  * checkpoint may be subsumed by a newer one and deleted before it can be read. Such a checkpoint is
  * counted in the report, but is not a violation.
  *
- * <p>Any thread may call {@link #watch}. Only one thread at a time may call the other methods.
+ * <p>Any thread may call {@link #watch} and {@link #forgetJobs}. Only one thread at a time may call
+ * the other methods.
  */
 public final class CheckpointReader {
   /** Checks the contents of a restored checkpoint. */
@@ -51,7 +53,7 @@ public final class CheckpointReader {
   private final Path scratch;
   private final Set<String> damagedFiles;
   private final Map<Long, Audit> audits = new HashMap<>();
-  private final Map<Long, JobHandle> jobs = new TreeMap<>();
+  private final Map<Long, JobHandle> jobs = new ConcurrentSkipListMap<>();
   private final Set<String> done = new HashSet<>();
   private final Set<String> seen = new HashSet<>();
   private final List<String> violations = new ArrayList<>();
@@ -199,6 +201,11 @@ public final class CheckpointReader {
         .with(
             "%d read block by block, %d of them restored and audited, %d deleted before reading"
                 .formatted(verified, restored, Math.max(0, seen.size() - verified)));
+  }
+
+  /** Forgets the jobs of a lost cluster. */
+  public void forgetJobs() {
+    jobs.clear();
   }
 
   /** Returns every job that has been passed to {@link #look}. */

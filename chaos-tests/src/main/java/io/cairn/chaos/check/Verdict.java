@@ -1,6 +1,7 @@
 package io.cairn.chaos.check;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The result of checking one invariant.
@@ -21,6 +22,12 @@ public record Verdict(String invariant, long examined, List<String> violations, 
 
   public Verdict with(String remark) {
     return new Verdict(invariant, examined, violations, remark);
+  }
+
+  /** Adds the verdict on the same invariant from an earlier part of the run. */
+  public Verdict and(Verdict earlier) {
+    List<String> both = Stream.concat(earlier.violations.stream(), violations.stream()).toList();
+    return new Verdict(invariant, examined + earlier.examined, both, note);
   }
 
   public boolean holds() {

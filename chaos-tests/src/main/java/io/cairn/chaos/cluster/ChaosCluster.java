@@ -19,6 +19,7 @@ import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.HostPort;
 import io.cairn.process.launch.Signal;
+import io.cairn.servers.MemoryS3;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
 import java.io.IOException;
@@ -28,13 +29,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -50,21 +51,34 @@ public final class ChaosCluster implements Cluster, JobHandle.Cluster, AutoClose
   public static final Duration BOUND = Duration.ofMinutes(2);
 
   private static final int SLOTS = 24;
+  private static final String S3_ROOT = "s3a://" + MemoryS3.BUCKET + "/cairn";
   private static final Duration REPLACED_WITHIN = Duration.ofSeconds(90);
 
   private final LocalCluster processes;
   private final Backend backend;
   private final Gates gates;
   private final @Nullable HdfsProcesses hdfs;
-  private final Map<String, List<HostPort>> members = new LinkedHashMap<>();
+  private final @Nullable MemoryS3 s3;
+  private final String firstRoot;
+
+  /** The observers read this map while the run changes it. */
+  private final Map<String, List<HostPort>> members = new ConcurrentSkipListMap<>();
+
   private final List<String> everStarted = new ArrayList<>();
   private final Set<String> damagedFiles = ConcurrentHashMap.newKeySet();
   private volatile @Nullable Servers servers;
   private volatile AdminClient admin;
   private int addedCount;
+  private int losses;
 
   private ChaosCluster(
-      LocalCluster processes, Backend backend, Gates gates, @Nullable HdfsProcesses hdfs) {
+      LocalCluster processes,
+      Backend backend,
+      Gates gates,
+      @Nullable HdfsProcesses hdfs,
+      @Nullable MemoryS3 s3) {
+    this.s3 = s3;
+    this.firstRoot = processes.store();
     this.processes = processes;
     this.backend = backend;
     this.gates = gates;
@@ -94,9 +108,10 @@ public final class ChaosCluster implements Cluster, JobHandle.Cluster, AutoClose
       throws Exception {
     List<String> names = chaosPlan.agentNames();
     HdfsProcesses hdfs = null;
+    MemoryS3 s3 = chaosPlan.store() == StoreKind.S3 ? MemoryS3.start() : null;
     LocalCluster processes = null;
     try {
-      if (chaosPlan.onHdfs()) {
+      if (chaosPlan.store() == StoreKind.HDFS) {
         progress.accept("starting HDFS");
         hdfs =
             chaosPlan.needs().contains(Need.HDFS_PAIR)
@@ -108,7 +123,7 @@ public final class ChaosCluster implements Cluster, JobHandle.Cluster, AutoClose
           ClusterPlan.small("cairn-chaos", ClusterPlan.Store.FILE, false)
               .withCoordinators(chaosPlan.coordinatorNames())
               .withAgents(names, SLOTS, List.of())
-              .withStoreAt(hdfs == null ? "" : hdfs.uri() + "/cairn");
+              .withStoreAt(hdfs != null ? hdfs.uri() + "/cairn" : s3 != null ? S3_ROOT : "");
       if (backend.hasGates()) {
         gates.addToCoordinators();
         plan = gates.addTo(plan);
@@ -116,10 +131,12 @@ public final class ChaosCluster implements Cluster, JobHandle.Cluster, AutoClose
       processes = LocalCluster.create(plan, backend, progress);
       if (hdfs != null) {
         processes.useHadoopSettings(hdfs.clientSettings());
+      } else if (s3 != null) {
+        processes.useHadoopSettings(s3.client());
       }
       gates.watch(processes);
       processes.start();
-      ChaosCluster cluster = new ChaosCluster(processes, backend, gates, hdfs);
+      ChaosCluster cluster = new ChaosCluster(processes, backend, gates, hdfs, s3);
       cluster.learnMembers();
       if (chaosPlan.needs().contains(Need.SERVERS)) {
         progress.accept("starting Kafka and PostgreSQL");
@@ -133,6 +150,9 @@ public final class ChaosCluster implements Cluster, JobHandle.Cluster, AutoClose
       backend.close();
       if (hdfs != null) {
         hdfs.close();
+      }
+      if (s3 != null) {
+        s3.close();
       }
       throw e;
     }
@@ -154,6 +174,19 @@ public final class ChaosCluster implements Cluster, JobHandle.Cluster, AutoClose
     admin = AdminClients.of(adminAddresses());
   }
 
+  /**
+   * Replaces the cluster with a new one that has empty disks and a new root in the same store. All
+   * coordinators and agents must have ended.
+   */
+  public void startAfresh() throws IOException, InterruptedException {
+    losses++;
+    processes.startAfresh(firstRoot + "-" + losses);
+    members.clear();
+    everStarted.clear();
+    admin = processes.admin();
+    learnMembers();
+  }
+
   /** Returns the gates, with which the harness makes a process wait at a failpoint. */
   public Gates gates() {
     return gates;
@@ -170,7 +203,7 @@ public final class ChaosCluster implements Cluster, JobHandle.Cluster, AutoClose
   }
 
   public Map<String, String> hadoopSettings() {
-    return hdfs == null ? Map.of() : processes.hadoopSettings();
+    return hdfs == null && s3 == null ? Map.of() : processes.hadoopSettings();
   }
 
   @Override
@@ -407,6 +440,9 @@ public final class ChaosCluster implements Cluster, JobHandle.Cluster, AutoClose
     backend.close();
     if (hdfs != null) {
       hdfs.close();
+    }
+    if (s3 != null) {
+      s3.close();
     }
   }
 }

@@ -12,7 +12,7 @@ import java.util.Set;
  * @param agents the number of agents
  * @param inContainers true if the processes run in containers, false if they run directly on this
  *     machine
- * @param onHdfs true if the blob store is HDFS, false if it is a local directory
+ * @param store the kind of blob store
  * @param needs the optional features that the run needs
  * @param seed the seed for random choices. It is used by the proxy that injects network faults, and
  *     by the writer that sends test events to Kafka.
@@ -21,7 +21,7 @@ public record ChaosClusterPlan(
     int coordinators,
     int agents,
     boolean inContainers,
-    boolean onHdfs,
+    StoreKind store,
     Set<Need> needs,
     long seed) {
   public ChaosClusterPlan {

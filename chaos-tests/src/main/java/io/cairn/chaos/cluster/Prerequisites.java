@@ -14,7 +14,7 @@ import java.util.Set;
  * adjustable clocks or disks that can fail. This record is immutable.
  *
  * @param inContainers whether the cluster's processes run in containers
- * @param onHdfs true if the blob store is HDFS, false if it is a local directory
+ * @param onHdfs whether the blob store is HDFS
  */
 public record Prerequisites(boolean inContainers, boolean onHdfs) {
 
@@ -29,7 +29,7 @@ public record Prerequisites(boolean inContainers, boolean onHdfs) {
         case NETWORK -> Optional.empty();
         case SERVERS -> Servers.missing();
         case HDFS, HDFS_PAIR ->
-            onHdfs ? Optional.empty() : Optional.of("the store is a directory; use --store hdfs");
+            onHdfs ? Optional.empty() : Optional.of("the store is not HDFS; use --store hdfs");
         case CLOCKS ->
             FakeClock.missing().map(why -> "there are no " + need.description() + ": " + why);
         case DISKS ->
@@ -47,7 +47,8 @@ public record Prerequisites(boolean inContainers, boolean onHdfs) {
    * @throws IllegalArgumentException if something is missing; the message tells the user what to do
    */
   static void requireAll(ChaosClusterPlan plan) {
-    Prerequisites prerequisites = new Prerequisites(plan.inContainers(), plan.onHdfs());
+    Prerequisites prerequisites =
+        new Prerequisites(plan.inContainers(), plan.store() == StoreKind.HDFS);
     for (Need need : plan.needs()) {
       prerequisites
           .reason(need)

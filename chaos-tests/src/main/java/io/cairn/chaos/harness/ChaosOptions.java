@@ -2,16 +2,19 @@ package io.cairn.chaos.harness;
 
 import io.cairn.chaos.cluster.ChaosClusterPlan;
 import io.cairn.chaos.cluster.Prerequisites;
+import io.cairn.chaos.cluster.StoreKind;
 import io.cairn.chaos.gray.GrayOptions;
 import io.cairn.chaos.nemesis.Need;
 import io.cairn.chaos.nemesis.Nemeses;
 import io.cairn.chaos.nemesis.OpenFileDeletion;
 import io.cairn.chaos.operations.OperationsRun;
 import io.cairn.chaos.workload.Workloads;
+import io.cairn.coordinator.state.rules.checkpoints.FrequentCheckpoints;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
@@ -29,7 +32,8 @@ import java.util.stream.Stream;
  * @param inContainers whether the cluster's processes run in containers
  * @param intervalMillis the checkpoint interval of each job
  * @param standbyCopies the number of standby copies that each job gets
- * @param onHdfs true if the blob store is HDFS, false if it is a local directory
+ * @param store the kind of blob store
+ * @param lossEvery every so many rounds, everything but the store is lost; 0 for never
  * @param json the file for the JSON summary, or empty for none
  * @param report the file for the HTML report, or empty for none
  * @param keep the directory for the processes' logs and event histories
@@ -46,7 +50,8 @@ public record ChaosOptions(
     boolean inContainers,
     long intervalMillis,
     int standbyCopies,
-    boolean onHdfs,
+    StoreKind store,
+    int lossEvery,
     String json,
     String report,
     Path keep,
@@ -83,8 +88,10 @@ public record ChaosOptions(
                              deploy/docker/build makes.
         --interval MILLIS    each job's checkpoint interval; default 1000
         --standby-copies 0|1 whether other agents keep copies of each job's state; default 0
-        --store hdfs|file    the blob store; the default is hdfs for --suite full without
+        --store hdfs|s3|file the blob store; the default is hdfs for --suite full without
                              containers and for the faults of --suite hdfs, and file otherwise
+        --loss-every N       in every Nth round, all coordinators and agents lose their disks,
+                             and a new cluster restores the jobs from the store
         --json FILE          writes a summary as JSON
         --report FILE.html   writes a report with a timeline
         --keep DIR           the directory for logs and histories;
@@ -102,6 +109,8 @@ public record ChaosOptions(
           "kill-agent@acks",
           "kill-all-coordinators@acks");
   private static final List<String> SHORT_WORKLOADS = List.of("bank", "sequence", "registers");
+  private static final List<String> RESTORABLE =
+      List.of("bank", "sequence", "sink", "parts", "slow");
   private static final List<String> MIXES =
       List.of("kill-leader+kill-agent", "kill-all-coordinators+kill-all-agents");
   private static final List<String> KILLS_BESIDE_SERVERS =
@@ -117,9 +126,6 @@ public record ChaosOptions(
           "datanode-slow+kill-leader",
           "local-state-truncation",
           "namenode-failover+kill-agent");
-
-  /** The longest interval at which a job keeps files open. */
-  private static final long APPENDS_MILLIS = 250;
 
   private static final int SEEDS = 1_000_000;
 
@@ -147,10 +153,10 @@ public record ChaosOptions(
     long intervalMillis = given.number("--interval", 1_000);
     List<String> nemeses = given.list("--nemesis", nemesesOf(suite, intervalMillis));
     boolean wantsHdfs = (full && !inContainers) || needsOf(nemeses).contains(Need.HDFS_PAIR);
-    boolean onHdfs = given.isSecond("--store", "file", "hdfs", wantsHdfs ? "hdfs" : "file");
+    StoreKind store = storeOf(given.text("--store", wantsHdfs ? "hdfs" : "file"), inContainers);
     List<String> leftOut = new ArrayList<>();
     if (nemeses.isEmpty()) {
-      nemeses = everything(new Prerequisites(inContainers, onHdfs), leftOut);
+      nemeses = everything(new Prerequisites(inContainers, store == StoreKind.HDFS), leftOut);
     }
     nemeses.forEach(each -> check(each));
     boolean ofServers = needsOf(nemeses).contains(Need.SERVERS);
@@ -175,7 +181,8 @@ public record ChaosOptions(
             inContainers,
             intervalMillis,
             given.isSecond("--standby-copies", "0", "1") ? 1 : 0,
-            onHdfs,
+            store,
+            lossEvery(given, workloads),
             given.text("--json", ""),
             given.text("--report", ""),
             keep(given, seed),
@@ -235,6 +242,25 @@ public record ChaosOptions(
     return options;
   }
 
+  private static StoreKind storeOf(String name, boolean inContainers) {
+    if (!Set.of("file", "hdfs", "s3").contains(name)) {
+      throw new IllegalArgumentException("--store is file, hdfs or s3, not '" + name + "'");
+    }
+    if (inContainers && name.equals("s3")) {
+      throw new IllegalArgumentException("containers have no S3; use --backend processes");
+    }
+    return StoreKind.valueOf(name.toUpperCase(Locale.ROOT));
+  }
+
+  private static int lossEvery(Arguments given, List<String> workloads) {
+    int every = (int) given.number("--loss-every", 0);
+    if (every < 0 || (every > 0 && !RESTORABLE.containsAll(workloads))) {
+      throw new IllegalArgumentException(
+          "--loss-every needs a number above 0, and only the workloads " + RESTORABLE);
+    }
+    return every;
+  }
+
   private static long seed(Arguments given) {
     return given.number("--seed", 1 + ThreadLocalRandom.current().nextInt(SEEDS));
   }
@@ -255,7 +281,10 @@ public record ChaosOptions(
               Prerequisites.faultsOf(Need.HDFS_PAIR).stream(),
               KILLS_BESIDE_HDFS.stream())
           .flatMap(each -> each)
-          .filter(each -> intervalMillis <= APPENDS_MILLIS || !each.equals(OpenFileDeletion.NAME))
+          .filter(
+              each ->
+                  intervalMillis <= FrequentCheckpoints.MAX_INTERVAL_MILLIS
+                      || !each.equals(OpenFileDeletion.NAME))
           .toList();
     }
     if (!suite.equals("servers")) {
@@ -333,7 +362,7 @@ public record ChaosOptions(
     if (workloads.contains(Workloads.KAFKA_WINDOWS)) {
       needs.add(Need.SERVERS);
     }
-    return new ChaosClusterPlan(coordinators, agents, inContainers, onHdfs, needs, seed);
+    return new ChaosClusterPlan(coordinators, agents, inContainers, store, needs, seed);
   }
 
   /** Returns the command line that repeats this run. */
@@ -351,7 +380,8 @@ public record ChaosOptions(
     line.append(" --agents ").append(agents).append(" --interval ").append(intervalMillis);
     line.append(standbyCopies > 0 ? " --standby-copies " + standbyCopies : "");
     line.append(inContainers ? " --backend containers" : "");
-    line.append(" --store ").append(onHdfs ? "hdfs" : "file");
+    line.append(" --store ").append(store.name().toLowerCase(Locale.ROOT));
+    line.append(lossEvery > 0 ? " --loss-every " + lossEvery : "");
     return line.append(" --seed ").append(seed).toString();
   }
 }

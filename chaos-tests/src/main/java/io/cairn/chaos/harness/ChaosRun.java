@@ -22,6 +22,7 @@ import io.cairn.chaos.workload.ChaosJobs;
 import io.cairn.chaos.workload.Workload;
 import io.cairn.chaos.workload.WorkloadContext;
 import io.cairn.chaos.workload.Workloads;
+import io.cairn.coordinator.state.rules.checkpoints.FrequentCheckpoints;
 import io.cairn.localcluster.JobHandle;
 import io.cairn.process.history.HistoryEvent;
 import io.cairn.process.history.HistoryReader;
@@ -96,7 +97,8 @@ public final class ChaosRun {
     CheckpointReader reader = new CheckpointReader(work, cluster.damagedFiles());
     OutputChecker output = new OutputChecker();
     OutputAlarmChecker outputAlarms = new OutputAlarmChecker(output);
-    Rounds rounds = new Rounds(cluster, runHistory, output);
+    Rounds rounds = new Rounds(cluster, runHistory, output, this::jobs);
+    ClusterLoss loss = new ClusterLoss(cluster, workloads, reader);
     List<Verdict> verdicts = new ArrayList<>();
     CheckpointAlarmChecker checkpointAlarms = new CheckpointAlarmChecker(options.intervalMillis());
     boolean recovered;
@@ -118,18 +120,19 @@ public final class ChaosRun {
               options.seed()),
           reader);
       observers.start();
-      recovered = runRounds(rounds);
+      recovered = runRounds(rounds, loss);
       output.over();
       verdicts.addAll(finishWorkloads(workloads, recovered, progress));
     }
     verdicts.addAll(new EndState(cluster, reader).verdicts(recovered));
     Map<String, List<HistoryEvent>> coordinators = coordinators(cluster);
-    List<Verdict> all = new ArrayList<>(judge(rounds.done(), coordinators));
+    List<Verdict> all = new ArrayList<>(judge(rounds.done()));
+    judgeHistories(cluster, coordinators).forEach(one -> all.add(loss.withLostClusters(one)));
     all.add(rounds.timeline());
     all.add(output.verdict());
     all.add(outputAlarms.verdict());
     all.add(checkpointAlarms.verdict());
-    all.add(acks(cluster));
+
     all.addAll(verdicts);
     return new ChaosResult(
         options,
@@ -170,7 +173,7 @@ public final class ChaosRun {
    *
    * @return false if the cluster did not recover from a fault
    */
-  private boolean runRounds(Rounds rounds) throws Exception {
+  private boolean runRounds(Rounds rounds, ClusterLoss loss) throws Exception {
     Random random = new Random(options.seed());
     long until =
         options.minutes() > 0
@@ -180,6 +183,12 @@ public final class ChaosRun {
     Set<String> missed = new HashSet<>();
     while (System.nanoTime() < until
         && (options.rounds() == 0 || rounds.done().size() < options.rounds() + missed.size())) {
+      if (options.lossEvery() > 0 && (rounds.done().size() + 1) % options.lossEvery() == 0) {
+        if (!runRound(rounds, loss, drawn(loss, random), random)) {
+          return false;
+        }
+        continue;
+      }
       if (order.isEmpty()) {
         order.addAll(options.nemeses());
         Collections.shuffle(order, random);
@@ -199,15 +208,22 @@ public final class ChaosRun {
   private boolean runRound(Rounds rounds, String spec, Random random) throws Exception {
     String[] parts = spec.split("@", 2);
     Nemesis nemesis = Nemeses.all().named(parts[0]);
-    String moment = parts.length == 2 ? parts[1] : Moments.drawn(nemesis.blastRadius(), random);
+    String moment = parts.length == 2 ? parts[1] : drawn(nemesis, random);
     return runRound(rounds, nemesis, moment, random);
+  }
+
+  private String drawn(Nemesis nemesis, Random random) {
+    return Moments.drawn(
+        nemesis.blastRadius(),
+        options.intervalMillis() <= FrequentCheckpoints.MAX_INTERVAL_MILLIS,
+        random);
   }
 
   private boolean runRound(Rounds rounds, Nemesis nemesis, String moment, Random random)
       throws Exception {
     int number = rounds.done().size() + 1;
     progress.accept("round %d: %s at %s".formatted(number, nemesis.name(), moment));
-    boolean recovered = rounds.runRound(nemesis, moment, jobs(), random);
+    boolean recovered = rounds.runRound(nemesis, moment, random);
     Round last = rounds.done().get(number - 1);
     progress.accept(
         "round %d: %s; %s; %s"
@@ -241,13 +257,17 @@ public final class ChaosRun {
     return verdicts;
   }
 
-  private List<Verdict> judge(List<Round> rounds, Map<String, List<HistoryEvent>> coordinators) {
+  private List<Verdict> judge(List<Round> rounds) {
     return List.of(
         FaultsHit.judge(asked(), rounds),
         Liveness.judge(rounds, ChaosJobs.BOUND.toMillis()),
-        BlastRadiusChecker.judge(rounds),
-        CheckpointDecisions.judge(coordinators),
-        LeaderTerms.judge(coordinators));
+        BlastRadiusChecker.judge(rounds));
+  }
+
+  static List<Verdict> judgeHistories(
+      ChaosCluster cluster, Map<String, List<HistoryEvent>> coordinators) throws IOException {
+    return List.of(
+        CheckpointDecisions.judge(coordinators), LeaderTerms.judge(coordinators), acks(cluster));
   }
 
   /**

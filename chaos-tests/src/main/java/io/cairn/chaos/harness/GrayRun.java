@@ -11,6 +11,7 @@ import io.cairn.chaos.check.Verdict;
 import io.cairn.chaos.cluster.ChaosCluster;
 import io.cairn.chaos.cluster.ChaosClusterPlan;
 import io.cairn.chaos.cluster.RunHistory;
+import io.cairn.chaos.cluster.StoreKind;
 import io.cairn.chaos.faults.net.OwnNetwork;
 import io.cairn.chaos.gray.GrayBackend;
 import io.cairn.chaos.gray.GrayChecks;
@@ -79,7 +80,8 @@ final class GrayRun {
   /** Executes the run in this process, which {@link #launch} must have started. */
   Result execute() throws Exception {
     Path work = Files.createTempDirectory("cairn-gray-work-");
-    var plan = new ChaosClusterPlan(COORDINATORS, AGENTS, false, true, Set.of(), options.seed());
+    var plan =
+        new ChaosClusterPlan(COORDINATORS, AGENTS, false, StoreKind.HDFS, Set.of(), options.seed());
     try (RunHistory history = RunHistory.begin(options.keep().resolve("chronicle.jsonl"));
         GrayBackend backend = new GrayBackend(work);
         ChaosCluster cluster = ChaosCluster.start(work, plan, backend, progress)) {

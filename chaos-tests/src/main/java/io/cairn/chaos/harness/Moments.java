@@ -54,16 +54,18 @@ final class Moments {
 
   /**
    * Picks a random moment for a fault. Half of the picks are {@code acks}. The leader's failpoints
-   * are picked only for a fault that affects nothing but coordinators.
+   * are picked only for a fault that affects nothing but coordinators. Frequent checkpoints have no
+   * metadata file, so they pass only the last of these.
    */
-  static String drawn(BlastRadius blastRadius, Random random) {
+  static String drawn(BlastRadius blastRadius, boolean frequent, Random random) {
     if (random.nextInt(2) == 0) {
       return ACKS;
     }
     List<String> fit = new ArrayList<>(List.of(TIME));
     Gates.OF_AGENTS.forEach(gate -> fit.add(gate.kebab()));
     if (blastRadius == BlastRadius.COORDINATORS) {
-      Gates.OF_LEADERS.forEach(gate -> fit.add(gate.kebab()));
+      (frequent ? List.of(Failpoint.DURING_DELETION) : Gates.OF_LEADERS)
+          .forEach(gate -> fit.add(gate.kebab()));
     }
     return fit.get(random.nextInt(fit.size()));
   }

@@ -23,6 +23,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -47,10 +48,16 @@ final class Rounds {
   private final RunHistory runHistory;
   private final Moments moments;
   private final OutputChecker output;
+  private final Supplier<List<JobHandle>> currentJobs;
   private final List<Round> done = new ArrayList<>();
   private final TimelineChecker timeline = new TimelineChecker();
 
-  Rounds(ChaosCluster cluster, RunHistory runHistory, OutputChecker output) {
+  Rounds(
+      ChaosCluster cluster,
+      RunHistory runHistory,
+      OutputChecker output,
+      Supplier<List<JobHandle>> currentJobs) {
+    this.currentJobs = currentJobs;
     this.output = output;
     this.cluster = cluster;
     this.runHistory = runHistory;
@@ -68,11 +75,10 @@ final class Rounds {
   /**
    * Runs one round.
    *
-   * @param jobs the jobs that must survive the round
    * @return false if the cluster did not recover; no further round can run then
    */
-  boolean runRound(Nemesis nemesis, String moment, List<JobHandle> jobs, Random random)
-      throws Exception {
+  boolean runRound(Nemesis nemesis, String moment, Random random) throws Exception {
+    List<JobHandle> jobs = currentJobs.get();
     CurrentRound current = new CurrentRound(nemesis, done.size() + 1);
     current.moment = moment;
     output.excuse(excuse(nemesis.blastRadius(), moment));
@@ -93,7 +99,10 @@ final class Rounds {
     } finally {
       cluster.gates().openAll();
     }
-    boolean recovered = current.trouble.isEmpty() && recovered(current, jobs);
+    boolean recovered =
+        current.trouble.isEmpty()
+            && recovered(
+                current, current.nemesis instanceof ClusterLoss ? currentJobs.get() : jobs);
     output.excuse(OutputChecker.Excuse.NONE);
     done.add(current.round(recovered ? runHistory.now() : -1));
     runHistory.add(
@@ -197,6 +206,12 @@ final class Rounds {
       }
       for (JobHandle job : jobs) {
         ChaosJobs.awaitCompletedAbove(job, newest(job));
+      }
+      if (current.nemesis instanceof ClusterLoss) {
+        // The new cluster has no history of the old one's checkpoints, attempts and leaders.
+        current.checkpoints = List.of();
+        awaitOutput();
+        return true;
       }
       List<Round.PendingCheckpoint> decided = new ArrayList<>();
       for (Round.PendingCheckpoint pending : current.checkpoints) {

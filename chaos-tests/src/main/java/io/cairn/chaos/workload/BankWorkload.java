@@ -27,7 +27,7 @@ final class BankWorkload implements Workload {
   private final BankAudit audit = new BankAudit();
 
   @SuppressWarnings("NullAway.Init") // start sets this field before any use.
-  private JobHandle job;
+  private volatile JobHandle job;
 
   @SuppressWarnings("NullAway.Init") // start sets this field before any use.
   private Path output;
@@ -58,6 +58,12 @@ final class BankWorkload implements Workload {
   @Override
   public List<JobHandle> jobs() {
     return List.of(job);
+  }
+
+  @Override
+  public void continueAs(JobHandle restored) {
+    job = restored;
+    reader.watch(job, audit);
   }
 
   @Override

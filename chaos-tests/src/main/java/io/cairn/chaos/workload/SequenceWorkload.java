@@ -32,7 +32,7 @@ public final class SequenceWorkload implements Workload {
   private final SinkHistory history = new SinkHistory();
 
   @SuppressWarnings("NullAway.Init") // start sets this field before any use.
-  private JobHandle job;
+  private volatile JobHandle job;
 
   @SuppressWarnings("NullAway.Init") // start sets this field before any use.
   private Path files;
@@ -113,6 +113,11 @@ public final class SequenceWorkload implements Workload {
   @Override
   public List<JobHandle> jobs() {
     return List.of(job);
+  }
+
+  @Override
+  public void continueAs(JobHandle restored) {
+    job = restored;
   }
 
   @Override

@@ -24,6 +24,11 @@ public interface Workload {
   /** Returns the workload's current jobs. Each must complete a checkpoint after every fault. */
   List<JobHandle> jobs();
 
+  /** Goes on with the job that a new cluster has restored in place of the only one so far. */
+  default void continueAs(JobHandle restored) {
+    throw new UnsupportedOperationException("the workload " + name() + " cannot be restored");
+  }
+
   /** Returns how much work has been done so far, in any unit. The value never decreases. */
   long progress();
 

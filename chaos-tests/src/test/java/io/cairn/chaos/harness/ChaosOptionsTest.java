@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.chaos.cluster.Prerequisites;
+import io.cairn.chaos.cluster.StoreKind;
 import io.cairn.chaos.nemesis.BlastRadius;
 import io.cairn.chaos.nemesis.Need;
 import io.cairn.chaos.nemesis.Nemeses;
@@ -33,9 +34,19 @@ class ChaosOptionsTest {
   }
 
   @Test
+  void aLossOfTheClusterNeedsWorkloadsThatCanBeRestored() {
+    ChaosOptions options = parse("--store s3 --loss-every 5 --workload bank,slow");
+    String again = options.command().substring("bin/chaos ".length());
+
+    assertEquals(options, parse(again + " --keep " + options.keep()));
+    assertWrong("--loss-every 5", "--loss-every needs a number above 0, and only the workloads");
+    assertWrong("--store s3 --backend containers", "containers have no S3");
+  }
+
+  @Test
   void everyFaultOfTheFullSuiteExists() {
     ChaosOptions full = parse("--suite full");
-    assertTrue(full.onHdfs());
+    assertEquals(StoreKind.HDFS, full.store());
     assertEquals(full.nemeses().size(), full.rounds());
     full.nemeses().forEach(each -> assertEquals(each, Nemeses.all().named(each).name()));
     for (String name : Nemeses.all().names()) {
