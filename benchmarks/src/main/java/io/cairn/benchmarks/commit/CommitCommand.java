@@ -9,6 +9,7 @@ import io.cairn.benchmarks.report.Contender;
 import io.cairn.benchmarks.report.ReportOptions;
 import io.cairn.benchmarks.report.Target;
 import io.cairn.benchmarks.report.WorkOptions;
+import io.cairn.benchmarks.sqlcluster.CairnCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,8 +54,8 @@ public final class CommitCommand implements Callable<Integer> {
   @Option(names = "--megabytes", split = ",", description = "The sizes of the state (10,1000).")
   private List<Integer> sizes = List.of(10, COST_MEGABYTES);
 
-  @Option(names = "--intervals", split = ",", description = "In milliseconds (20,50,100).")
-  private List<Integer> intervals = List.of(20, 50, COST_INTERVAL_MILLIS);
+  @Option(names = "--intervals", split = ",", description = "In milliseconds (10,20,100).")
+  private List<Integer> intervals = List.of(10, 20, COST_INTERVAL_MILLIS);
 
   @Option(names = "--store", description = "The store (HDFS): ${COMPLETION-CANDIDATES}.")
   private Store.Kind store = Store.Kind.HDFS;
@@ -73,6 +74,12 @@ public final class CommitCommand implements Callable<Integer> {
 
   @Option(names = "--agents", defaultValue = "1", description = "Of Cairn (${DEFAULT-VALUE}).")
   private int agents;
+
+  @Option(
+      names = "--older",
+      paramLabel = "DIRECTORY",
+      description = "The unpacked release of the engine OLDER.")
+  private Path older = CairnCluster.HOME;
 
   @Option(names = "--rounds", defaultValue = "3", description = "Of all (${DEFAULT-VALUE}).")
   private int rounds;
@@ -93,6 +100,9 @@ public final class CommitCommand implements Callable<Integer> {
     if (engines.contains(Engine.CAIRN_API) && sink == CommitRun.Sink.NONE) {
       throw new IllegalArgumentException(
           "CAIRN_API needs a real sink; give --sink KAFKA or POSTGRES");
+    }
+    if (engines.contains(Engine.OLDER) && older.equals(CairnCluster.HOME)) {
+      throw new IllegalArgumentException("OLDER needs a release; give --older DIRECTORY");
     }
     BenchReport report = new BenchReport("commit");
     report.setting("store", store);
@@ -127,7 +137,13 @@ public final class CommitCommand implements Callable<Integer> {
   private void measure(int megabytes, Path directory) throws IOException, InterruptedException {
     CommitRun run =
         new CommitRun(
-            store, sink, rate, agents, Duration.ofSeconds(warmup), Duration.ofSeconds(seconds));
+            store,
+            sink,
+            rate,
+            agents,
+            older,
+            Duration.ofSeconds(warmup),
+            Duration.ofSeconds(seconds));
     List<Setup> setups = new ArrayList<>();
     intervals.forEach(
         interval -> engines.forEach(engine -> setups.add(new Setup(engine, megabytes, interval))));
@@ -228,6 +244,11 @@ public final class CommitCommand implements Callable<Integer> {
       double growth = ratio(cairn, best(Engine.CAIRN, sizes.get(0)), Result::medianMillis);
       report.metric(
           "p50With" + size + "To" + sizes.get(0) + "MB", growth, atMost(Store.Kind.HDFS, 1.3));
+    }
+    if (engines.contains(Engine.OLDER)) {
+      Setup other = new Setup(Engine.OLDER, megabytes, cairn.intervalMillis());
+      double cost = ratio(cairn, other, result -> result.cores() / result.commitsPerSecond());
+      report.metric("processorTimePerCommitToOlder" + size, cost, atMost(Store.Kind.HDFS, 0.6));
     }
     if (engines.contains(Engine.CHANGELOG)) {
       Setup flink = best(Engine.CHANGELOG, megabytes);

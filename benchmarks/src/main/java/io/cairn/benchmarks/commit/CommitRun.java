@@ -25,14 +25,20 @@ import org.postgresql.Driver;
  *
  * @param perSecond how many values the job updates in a second
  * @param agents how many agents Cairn has; the parallelism is the same, but at least 2
+ * @param older the checkout or unpacked archive of the engine {@code OLDER}
  */
 record CommitRun(
-    Store.Kind store, Sink sink, int perSecond, int agents, Duration warmup, Duration measured) {
+    Store.Kind store,
+    Sink sink,
+    int perSecond,
+    int agents,
+    Path older,
+    Duration warmup,
+    Duration measured) {
   static final String MAIN = "io.cairn.benchmarks.sql.CommitWaitJob";
   private static final int KEYS_PER_MEGABYTE = 1_000;
   static final String NONE = "none";
-  private static final int HEAP_MIB = 2_048;
-  private static final int STATE_MIB = 512;
+
   private static final Duration MONTH = Duration.ofDays(30);
   private static final Duration FILLING = Duration.ofMinutes(20);
   private static final Duration LONGEST_WAIT = Duration.ofMinutes(3);
@@ -49,6 +55,8 @@ record CommitRun(
   enum Engine {
     /** The Flink program on Cairn, with three coordinators. */
     CAIRN,
+    /** The same on another release, which {@code --older} names. */
+    OLDER,
     /** The same job in Cairn's own API, which needs a real sink. */
     CAIRN_API,
     /** Flink in one process without high availability, with RocksDB and its changelog. */
@@ -109,9 +117,12 @@ record CommitRun(
       Map<String, String> environment = servers.environment(directory.resolve("hadoop"));
       try (Running engine =
           switch (setup.engine()) {
-            case CAIRN -> onCairn(servers, environment, cluster -> cluster.run(MAIN, job));
+            case CAIRN ->
+                onCairn(CairnCluster.HOME, servers, environment, cluster -> cluster.run(MAIN, job));
+            case OLDER -> onCairn(older, servers, environment, cluster -> cluster.run(MAIN, job));
             case CAIRN_API ->
                 onCairn(
+                    CairnCluster.HOME,
                     servers,
                     environment,
                     cluster -> {
@@ -152,16 +163,11 @@ record CommitRun(
     void to(CairnCluster cluster) throws IOException, InterruptedException;
   }
 
-  private Running onCairn(Store servers, Map<String, String> environment, Submission job)
+  private Running onCairn(Path home, Store servers, Map<String, String> environment, Submission job)
       throws IOException, InterruptedException {
     CairnCluster cluster =
         CairnCluster.startOn(
-            servers.root() + "/cairn",
-            servers.settings(),
-            environment,
-            agents,
-            HEAP_MIB,
-            STATE_MIB);
+            home, servers.root() + "/cairn", servers.settings(), environment, agents);
     try {
       job.to(cluster);
       return new Running(cluster.pids(), cluster);
@@ -175,13 +181,14 @@ record CommitRun(
       Engine engine, List<String> job, Store servers, Map<String, String> environment, Path work)
       throws IOException {
     List<String> command =
-        new ArrayList<>(Contender.withFlinkSql(CairnCluster.jvm(HEAP_MIB), MAIN, work));
+        new ArrayList<>(
+            Contender.withFlinkSql(CairnCluster.jvm(CairnCluster.HEAP_MIB), MAIN, work));
     command.addAll(job);
     command.addAll(
         List.of(
             "rest.bind-address=127.0.0.1",
             "fs.allowed-fallback-filesystems=s3a",
-            "taskmanager.memory.managed.size=" + STATE_MIB + "m",
+            "taskmanager.memory.managed.size=" + CairnCluster.STATE_MIB + "m",
             "execution.checkpointing.dir=" + servers.root() + "/flink",
             "state.changelog.enabled=" + (engine == Engine.CHANGELOG),
             "state.changelog.storage=filesystem",

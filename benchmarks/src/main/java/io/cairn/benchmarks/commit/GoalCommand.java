@@ -113,12 +113,11 @@ public final class GoalCommand implements Callable<Integer> {
         KafkaEnds ends = KafkaEnds.start(directory.resolve("kafka"), 2);
         CairnCluster cluster =
             CairnCluster.startOn(
+                CairnCluster.HOME,
                 servers.root() + "/cairn",
                 servers.settings(),
                 servers.environment(directory.resolve("hadoop")),
-                1,
-                2_048,
-                512)) {
+                1)) {
       if (api == Api.CAIRN) {
         CommitRun.submitOwn(cluster, ends.address(), CommitRun.NONE, 2);
       } else {

@@ -29,6 +29,15 @@ import java.util.stream.Stream;
 
 /** Three coordinators and some agents, which run one job that the commands of a user submit. */
 public final class CairnCluster implements SqlEngine {
+  /** The checkout that the benchmark runs in. */
+  public static final Path HOME = Path.of(System.getProperty("cairn.home"));
+
+  /** The heap of each agent of {@link #startOn}. */
+  public static final int HEAP_MIB = 2_048;
+
+  /** The memory for the state of each such agent. */
+  public static final int STATE_MIB = 512;
+
   static final String JOB = "measured";
 
   /** Matches the jars of the module {@code flink-sql} that a Flink job needs on Cairn. */
@@ -52,7 +61,7 @@ public final class CairnCluster implements SqlEngine {
     this.launcher = launcher;
     this.processes = processes;
     this.flinkHome = Files.createDirectory(processes.directory().resolve("flink"));
-    Path module = Path.of(System.getProperty("cairn.home"), "benchmarks/flink-sql/target");
+    Path module = HOME.resolve("benchmarks/flink-sql/target");
     var unused =
         JobJar.pack(flinkHome.resolve("functions.jar"), List.of(module.resolve("classes")));
     try (Stream<Path> jars = Files.list(module.resolve("lib"))) {
@@ -67,7 +76,7 @@ public final class CairnCluster implements SqlEngine {
 
   static CairnCluster start(int agents, int slots, Memory memory)
       throws IOException, InterruptedException {
-    return start(Path.of(System.getProperty("cairn.home")), agents, slots, memory);
+    return start(HOME, agents, slots, memory);
   }
 
   /** Starts the processes of a checkout, or of an unpacked release archive. */
@@ -79,20 +88,20 @@ public final class CairnCluster implements SqlEngine {
   /**
    * Starts a cluster on an existing store.
    *
+   * @param home a checkout, or an unpacked release archive
    * @param hadoop the properties of Hadoop's client
    * @param environment further variables for all processes
    */
   public static CairnCluster startOn(
+      Path home,
       String store,
       Map<String, String> hadoop,
       Map<String, String> environment,
-      int agents,
-      int heapMebibytes,
-      int stateMebibytes)
+      int agents)
       throws IOException, InterruptedException {
-    Memory memory = new Memory(heapMebibytes, stateMebibytes);
+    Memory memory = new Memory(HEAP_MIB, STATE_MIB);
     return start(
-        Path.of(System.getProperty("cairn.home")),
+        home,
         plan(agents, agents == 1 ? 4 : 2, memory),
         memory,
         environment,

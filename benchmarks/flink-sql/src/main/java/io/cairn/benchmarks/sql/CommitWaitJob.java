@@ -55,6 +55,9 @@ public final class CommitWaitJob {
   /** Stands in place of the due time while the state is being filled. */
   private static final long FILLING = -1;
 
+  /** Stands in place of the due time in the line that only counts a commit. */
+  private static final long NO_UPDATE = 0;
+
   private static final TypeInformation<Tuple2<Long, Long>> UPDATE =
       Types.TUPLE(Types.LONG, Types.LONG);
 
@@ -258,6 +261,7 @@ public final class CommitWaitJob {
           file.write(due + " " + now + "\n");
         }
       }
+      file.write(NO_UPDATE + " " + now + "\n"); // A commit counts even if it holds no sample.
       prepared.headMap(id, true).clear();
       file.flush();
     }
