@@ -1,5 +1,6 @@
 package io.cairn.chaos;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.admin.Restore;
@@ -187,6 +188,14 @@ final class FlightDelaysRun implements AutoCloseable {
   /** Submits a successor of the ended job, which starts from that job's newest checkpoint. */
   void continueAt(int parallelism) throws IOException, InterruptedException {
     submit(new Restore("", List.of()), parallelism);
+  }
+
+  /** Restores the job of a lost cluster from the root of its store. */
+  void restoreFrom(String root) {
+    CliResult restored =
+        CliResult.at(cluster, List.of("job", "restore", root, "--job", FlightDelays.NAME));
+    assertEquals(0, restored.exit(), restored.toString());
+    job = JobHandle.of(cluster, FlightDelays.NAME);
   }
 
   /** Cancels the job, and lets a successor read the rest of the input as fast as it can. */

@@ -1,6 +1,7 @@
 package io.cairn.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A cluster of an older release becomes one of this release while it has a job. The last release is
@@ -144,6 +146,43 @@ class UpgradeIT {
           () -> hasOpenFile(store, job + "/segments"),
           () -> "the job appends to open files");
       replace(run, "a2");
+      awaitExactOutput(run);
+    }
+  }
+
+  /** The newest checkpoints of the last release are only in a journal, which nobody has closed. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aJobWithOpenJournalsGoesOnAfterAllProcessesWereKilled(boolean disksAreLost)
+      throws Exception {
+    TwoReleases releases = new TwoReleases(lastRelease());
+    ClusterPlan plan = ClusterPlan.small("journals", ClusterPlan.Store.HDFS, false);
+    try (FlightDelaysRun run = FlightDelaysRun.startOn(releases, plan, REPEAT, 20);
+        BlobStore store =
+            BlobStores.open(URI.create(run.cluster().store()), run.cluster().hadoopSettings())) {
+      LocalCluster cluster = run.cluster();
+      String job = "jobs/" + run.job().id();
+      Await.until(
+          FlightDelaysRun.BOUND,
+          () -> hasOpenFile(store, job + "/journals"),
+          () -> "the leader has a journal");
+      run.job().awaitCompleted(run.job().lastCompleted() + 50);
+      long completed = run.job().lastCompleted();
+      List<String> all =
+          Stream.concat(cluster.coordinators().stream(), cluster.agents().stream()).toList();
+      all.forEach(cluster::kill);
+      assertFalse(store.exists(job + "/checkpoints/" + completed), "only the journal has it");
+
+      all.forEach(releases::upgrade);
+      if (disksAreLost) {
+        String lost = cluster.store();
+        cluster.startAfresh(lost + "-2");
+        run.restoreFrom(lost);
+        assertTrue(run.job().info().origin().checkpointId() >= completed);
+      } else {
+        all.forEach(cluster::restart);
+      }
+      run.job().awaitCompleted(completed + 50);
       awaitExactOutput(run);
     }
   }
