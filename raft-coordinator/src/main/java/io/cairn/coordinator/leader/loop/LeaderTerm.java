@@ -157,7 +157,9 @@ public final class LeaderTerm implements Action.Cases<CompletableFuture<List<Out
     ActionKey key = action.key();
     String trouble = thrown == null ? refusal(outcomes) : Futures.unwrap(thrown).toString();
     if (!trouble.isEmpty()) {
-      key.about(log.atWarn().addKeyValue(LogFields.TERM, term.value()))
+      // The agents may begin a reserved checkpoint just as the leader asks for it.
+      boolean raced = thrown == null && key.kind() == ActionKey.Kind.REQUEST;
+      key.about((raced ? log.atDebug() : log.atWarn()).addKeyValue(LogFields.TERM, term.value()))
           .log("{} of {} failed and will be retried: {}", key.kind(), key.subject(), trouble);
       memory = memory.failed(key, views.nowMillis(), trouble);
       return;
