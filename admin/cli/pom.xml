@@ -20,6 +20,10 @@
       <artifactId>cairn-raft-coordinator</artifactId>
     </dependency>
     <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.cairn</groupId>
       <artifactId>cairn-agent</artifactId>
     </dependency>

@@ -1,5 +1,7 @@
 package io.cairn.process.tls;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -9,36 +11,40 @@ import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
-import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Date;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
  * A minimal certificate authority (RFC 5280) for clusters that do not have one. It creates P-256
  * keys and signs with SHA-256, by ECDSA or, if it reads an authority with such a key, by RSA. It
  * keeps no list of issued certificates and cannot revoke them. It does not create intermediate
  * authorities. This class is thread-safe.
- *
- * <p>The JDK has no public API for creating certificates, and both alternatives have drawbacks. The
- * BouncyCastle library would add 10.8 MB to the distribution, although only one command needs it.
- * The JDK's {@code keytool} would have to be started for each step, has no machine-readable errors,
- * and may be missing from a JRE. This class therefore encodes the few necessary fields itself. The
- * JDK does all parsing, and tests check that it reads these certificates as intended.
  */
 public final class CertificateAuthority {
-  private static final byte[] ECDSA_ID = Der.sequence(Der.oid("1.2.840.10045.4.3.2"));
-  private static final byte[] RSA_ID =
-      Der.sequence(Der.oid("1.2.840.113549.1.1.11"), new byte[] {0x05, 0x00}); // NULL parameters
   // A serial number must be positive and at most 20 bytes long.
   private static final int SERIAL_BITS = 127;
   private static final int KEY_ID_BYTES = 20; // RFC 7093, section 2, method 1
-  private static final int SIGNS_CERTIFICATES = 0b0000_0110;
-  private static final int SIGNS = 0b1000_0000;
 
   private final Issued self;
 
@@ -66,10 +72,15 @@ public final class CertificateAuthority {
   public static CertificateAuthority create(String name, Validity validity) {
     KeyPair pair = newKey();
     X500Principal subject = new X500Principal("CN=" + name);
-    List<byte[]> extensions = new ArrayList<>();
-    extensions.add(extension("2.5.29.19", true, Der.sequence(Der.bool(true))));
-    extensions.add(extension("2.5.29.15", true, Der.flags(SIGNS_CERTIFICATES)));
-    extensions.add(extension("2.5.29.14", false, Der.bytes(keyId(pair.getPublic()))));
+    List<Extension> extensions =
+        List.of(
+            extension(Extension.basicConstraints, true, new BasicConstraints(true)),
+            extension(
+                Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign)),
+            extension(
+                Extension.subjectKeyIdentifier,
+                false,
+                new SubjectKeyIdentifier(keyId(pair.getPublic()))));
     Body body = new Body(subject, pair.getPublic(), validity, extensions);
     return new CertificateAuthority(
         new Issued(body.signed(subject, pair.getPrivate()), pair.getPrivate()));
@@ -117,61 +128,65 @@ public final class CertificateAuthority {
   public X509Certificate certify(
       PeerName peer, PublicKey key, List<String> names, Validity validity) {
     X500Principal subject = new X500Principal(peer.subject());
-    List<byte[]> extensions = new ArrayList<>();
-    extensions.add(extension("2.5.29.19", true, Der.sequence()));
-    extensions.add(extension("2.5.29.15", true, Der.flags(SIGNS)));
-    byte[] client = Der.oid("1.3.6.1.5.5.7.3.2");
-    byte[] usage =
-        names.isEmpty() ? Der.sequence(client) : Der.sequence(Der.oid("1.3.6.1.5.5.7.3.1"), client);
-    extensions.add(extension("2.5.29.37", false, usage));
+    List<Extension> extensions = new ArrayList<>();
+    extensions.add(extension(Extension.basicConstraints, true, new BasicConstraints(false)));
+    extensions.add(extension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature)));
+    ExtendedKeyUsage usage =
+        names.isEmpty()
+            ? new ExtendedKeyUsage(KeyPurposeId.id_kp_clientAuth)
+            : new ExtendedKeyUsage(
+                new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth});
+    extensions.add(extension(Extension.extendedKeyUsage, false, usage));
     if (!names.isEmpty()) {
-      byte[][] hosts = names.stream().map(HostName::encoded).toArray(byte[][]::new);
-      extensions.add(extension("2.5.29.17", false, Der.sequence(hosts)));
+      GeneralName[] hosts = names.stream().map(HostName::encoded).toArray(GeneralName[]::new);
+      extensions.add(extension(Extension.subjectAlternativeName, false, new GeneralNames(hosts)));
     }
     // Other programs derive the id of a key in other ways, so the authority's own claim counts.
-    byte[] claimed = self.certificate().getExtensionValue("2.5.29.14");
+    byte[] claimed = self.certificate().getExtensionValue(Extension.subjectKeyIdentifier.getId());
     byte[] issuerKey =
         claimed == null
             ? keyId(self.certificate().getPublicKey())
-            : Der.content(Der.content(claimed));
-    extensions.add(extension("2.5.29.14", false, Der.bytes(keyId(key))));
-    extensions.add(extension("2.5.29.35", false, Der.sequence(Der.implicit(0, issuerKey))));
+            : SubjectKeyIdentifier.getInstance(ASN1OctetString.getInstance(claimed).getOctets())
+                .getKeyIdentifier();
+    extensions.add(
+        extension(Extension.subjectKeyIdentifier, false, new SubjectKeyIdentifier(keyId(key))));
+    extensions.add(
+        extension(Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(issuerKey)));
     Body body = new Body(subject, key, validity, extensions);
     return body.signed(self.certificate().getSubjectX500Principal(), self.key());
   }
 
   private record Body(
-      X500Principal subject, PublicKey key, Validity validity, List<byte[]> extensions) {
+      X500Principal subject, PublicKey key, Validity validity, List<Extension> extensions) {
     X509Certificate signed(X500Principal issuer, PrivateKey signer) {
-      boolean rsa = signer.getAlgorithm().equals("RSA");
-      String algorithm = rsa ? "SHA256withRSA" : "SHA256withECDSA";
-      byte[] algorithmId = rsa ? RSA_ID : ECDSA_ID;
-      byte[] body =
-          Der.sequence(
-              Der.explicit(0, Der.integer(BigInteger.TWO)), // version 3
-              Der.integer(new BigInteger(SERIAL_BITS, new SecureRandom()).setBit(0)),
-              algorithmId,
-              issuer.getEncoded(),
-              Der.sequence(Der.time(validity.from()), Der.time(validity.until())),
-              subject.getEncoded(),
-              key.getEncoded(),
-              Der.explicit(3, Der.sequence(extensions.toArray(byte[][]::new))));
+      String algorithm = signer.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA";
+      var builder =
+          new JcaX509v3CertificateBuilder(
+              issuer,
+              new BigInteger(SERIAL_BITS, new SecureRandom()).setBit(0),
+              Date.from(validity.from()),
+              Date.from(validity.until()),
+              subject,
+              key);
       try {
-        Signature signing = Signature.getInstance(algorithm);
-        signing.initSign(signer);
-        signing.update(body);
-        return Credentials.parse(Der.sequence(body, algorithmId, Der.bits(signing.sign())));
-      } catch (GeneralSecurityException e) {
+        for (Extension extension : extensions) {
+          builder.addExtension(extension);
+        }
+        return Credentials.parse(
+            builder.build(new JcaContentSignerBuilder(algorithm).build(signer)).getEncoded());
+      } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
         throw new IllegalStateException("this JDK cannot sign with " + algorithm, e);
       }
     }
   }
 
-  private static byte[] extension(String id, boolean critical, byte[] value) {
-    byte[] content = Der.bytes(value);
-    return critical
-        ? Der.sequence(Der.oid(id), Der.bool(true), content)
-        : Der.sequence(Der.oid(id), content);
+  private static Extension extension(
+      ASN1ObjectIdentifier id, boolean critical, ASN1Encodable value) {
+    try {
+      return Extension.create(id, critical, value);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   static KeyPair newKey() {

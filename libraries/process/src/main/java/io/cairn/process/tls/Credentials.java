@@ -2,7 +2,6 @@ package io.cairn.process.tls;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -22,6 +21,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,10 +130,10 @@ record Credentials(
       boolean older =
           block.label().equals("RSA " + Pem.KEY) || block.label().equals("EC " + Pem.KEY);
       if (older || block.label().equals(Pem.KEY)) {
-        byte[] pkcs8 = older ? asPkcs8(block.content(), certified) : block.content();
         try {
+          byte[] pkcs8 = older ? asPkcs8(block.content(), certified) : block.content();
           return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException | IOException e) {
           throw new TlsFileException(
               setting,
               file + " holds no key of the type that its certificate requires, " + algorithm);
@@ -151,9 +152,10 @@ record Credentials(
   }
 
   /** Wraps a key as RFC 5208 says. Its algorithm is described as in its public key. */
-  private static byte[] asPkcs8(byte[] bare, PublicKey certified) {
-    return Der.sequence(
-        Der.integer(BigInteger.ZERO), Der.firstElement(certified.getEncoded()), Der.bytes(bare));
+  private static byte[] asPkcs8(byte[] bare, PublicKey certified) throws IOException {
+    return new PrivateKeyInfo(
+            SubjectPublicKeyInfo.getInstance(certified.getEncoded()).getAlgorithm(), bare)
+        .getEncoded();
   }
 
   private static List<Pem.Block> blocks(String setting, Path file) throws TlsFileException {

@@ -2,7 +2,6 @@ package io.cairn.process.tls;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
@@ -11,6 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.net.ssl.SNIHostName;
+import org.bouncycastle.asn1.DEROctetString;
+import org.bouncycastle.asn1.x509.GeneralName;
 
 /**
  * Encodes and matches the host names and IP addresses in certificates (RFC 5280, section 4.2.1.6).
@@ -62,15 +63,15 @@ public final class HostName {
    *
    * @throws IllegalArgumentException if the text is neither a host name nor an IP address
    */
-  static byte[] encoded(String typed) {
+  static GeneralName encoded(String typed) {
     String host = verified(typed);
     if (ADDRESS.matcher(host).matches()) {
-      return Der.implicit(IP, address(host));
+      return new GeneralName(IP, new DEROctetString(address(host)));
     }
     if (!NAME.matcher(host).matches()) {
       throw new IllegalArgumentException("'" + host + "' is neither a host name nor an address");
     }
-    return Der.implicit(DNS, host.getBytes(StandardCharsets.US_ASCII));
+    return new GeneralName(DNS, host);
   }
 
   /** Returns whether a certificate is valid for this host. */

@@ -55,7 +55,7 @@ public record Issuer(Path certificate, Path key, Duration lifetime) {
   public static void checkHosts(List<String> hosts) {
     hosts.forEach(
         host -> {
-          byte[] unused = HostName.encoded(host);
+          var unused = HostName.encoded(host);
         });
   }
 

@@ -12,6 +12,9 @@ import java.util.regex.Pattern;
 /**
  * Parses and formats PEM, the text format of keys and certificates (RFC 7468). This class has no
  * side effects.
+ *
+ * <p>Every command with TLS reads such files. Bouncy Castle could do that too, but Java verifies
+ * the signature of its jar at the first use, which would slow down each command.
  */
 final class Pem {
   static final String CERTIFICATE = "CERTIFICATE";
