@@ -1,19 +1,21 @@
 package io.cairn.process;
 
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
 
 /**
- * Reads the wording of a class's messages from its constant pool, which section 4.4 of the Java
- * Virtual Machine Specification defines. This class is thread-safe.
+ * Reads the wording of a class's messages from the constants in its code. This class is
+ * thread-safe.
  */
 final class ClassConstants {
   /** More than the classes of Cairn that throw or log. Each takes about 1 KB. */
@@ -24,9 +26,6 @@ final class ClassConstants {
 
   /** Matches a word next to a space. Shorter constants would match parts of values by chance. */
   private static final Pattern PROSE = Pattern.compile(" \\p{L}{2}|\\p{L}{2}\\W? ");
-
-  private static final int UTF8 = 1;
-  private static final int STRING = 8;
 
   private static final Map<String, List<String>> KNOWN = new ConcurrentHashMap<>();
 
@@ -43,7 +42,7 @@ final class ClassConstants {
         return List.of();
       }
       List<String> phrases =
-          strings(new DataInputStream(new BufferedInputStream(file))).stream()
+          strings(file.readAllBytes()).stream()
               .flatMap(INSERTION::splitAsStream)
               .filter(part -> PROSE.matcher(part).find())
               .distinct()
@@ -52,7 +51,7 @@ final class ClassConstants {
         KNOWN.put(className, phrases);
       }
       return phrases;
-    } catch (IOException | IndexOutOfBoundsException | IllegalStateException unreadable) {
+    } catch (IOException | IndexOutOfBoundsException | IllegalArgumentException unreadable) {
       return List.of();
     }
   }
@@ -64,25 +63,24 @@ final class ClassConstants {
     return own != null || ofJob == null ? own : ofJob.getResourceAsStream(resource);
   }
 
-  private static List<String> strings(DataInputStream in) throws IOException {
-    in.skipNBytes(8); // The magic number and the version.
-    String[] texts = new String[in.readUnsignedShort()];
-    List<Integer> used = new ArrayList<>();
-    for (int i = 1; i < texts.length; i++) {
-      texts[i] = "";
-      int tag = in.readUnsignedByte();
-      switch (tag) {
-        case UTF8 -> texts[i] = in.readUTF();
-        case STRING -> used.add(in.readUnsignedShort());
-        case 7, 16, 19, 20 -> in.skipNBytes(2);
-        case 15 -> in.skipNBytes(3);
-        case 5, 6 -> { // A long or a double takes two entries.
-          in.skipNBytes(8);
-          i++;
-        }
-        default -> in.skipNBytes(4);
-      }
-    }
-    return used.stream().map(index -> String.valueOf(texts[index])).toList();
+  private static List<String> strings(byte[] file) {
+    List<String> texts = new ArrayList<>();
+    MethodVisitor constants =
+        new MethodVisitor(Opcodes.ASM9) {
+          @Override
+          public void visitLdcInsn(Object value) {
+            if (value instanceof String text) {
+              texts.add(text);
+            }
+          }
+
+          @Override
+          public void visitInvokeDynamicInsn(
+              String name, String type, Handle method, Object... values) {
+            Arrays.stream(values).forEach(this::visitLdcInsn);
+          }
+        };
+    Bytecode.visitMethods(file, () -> constants);
+    return texts;
   }
 }
