@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /**
  * Detects misspelled component names in a job's Java record, by comparing them with the fields of
@@ -96,20 +97,7 @@ record FieldNameCheck(RecordMapping<?> mapping, ObjectMapper mapper) {
     if (from.replaceAll("\\d", "").equals(to.replaceAll("\\d", ""))) {
       return false; // Names such as address1 and address2 are different fields, not typing errors.
     }
-    int[] edits = new int[to.length() + 1];
-    for (int i = 0; i <= from.length(); i++) {
-      int diagonal = 0;
-      for (int j = 0; j <= to.length(); j++) {
-        int above = edits[j];
-        edits[j] =
-            i == 0 || j == 0
-                ? i + j
-                : Math.min(
-                    Math.min(above, edits[j - 1]) + 1,
-                    diagonal + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1));
-        diagonal = above;
-      }
-    }
-    return edits[to.length()] <= Math.min(from.length(), to.length()) / LETTERS_PER_EDIT;
+    return LevenshteinDistance.getDefaultInstance().apply(from, to)
+        <= Math.min(from.length(), to.length()) / LETTERS_PER_EDIT;
   }
 }

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /** Guesses which known key a misspelled key was meant to be, for "did you mean" hints. */
 final class NearestWord {
@@ -42,30 +43,14 @@ final class NearestWord {
     String best = null;
     int bestEdits = limit + 1;
     for (String word : known) {
-      int edits = edits(typed.toLowerCase(Locale.ROOT), word.toLowerCase(Locale.ROOT));
+      int edits =
+          LevenshteinDistance.getDefaultInstance()
+              .apply(typed.toLowerCase(Locale.ROOT), word.toLowerCase(Locale.ROOT));
       if (edits < bestEdits) {
         best = word;
         bestEdits = edits;
       }
     }
     return Optional.ofNullable(best);
-  }
-
-  /** Returns the Levenshtein distance: the fewest insertions, deletions and replacements needed. */
-  private static int edits(String a, String b) {
-    int[] row = new int[b.length() + 1];
-    for (int j = 0; j <= b.length(); j++) {
-      row[j] = j;
-    }
-    for (int i = 1; i <= a.length(); i++) {
-      int diagonal = row[0];
-      row[0] = i;
-      for (int j = 1; j <= b.length(); j++) {
-        int replace = diagonal + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-        diagonal = row[j];
-        row[j] = Math.min(replace, 1 + Math.min(row[j], row[j - 1]));
-      }
-    }
-    return row[b.length()];
   }
 }
