@@ -39,9 +39,9 @@ import java.util.Optional;
  * order does not matter, and other columns are skipped. A column may be missing if its component is
  * an {@code Optional}.
  *
- * <p>The reader detects whether semicolons, tabs, vertical bars or commas separate the fields. It
- * detects UTF-8, with or without a byte-order mark, and UTF-16. Use {@link #encoding} for other
- * encodings. A file may be compressed with gzip or zstd.
+ * <p>The reader detects whether semicolons, tabs, vertical bars or commas separate the fields. A
+ * byte-order mark or {@link #encoding} decides the encoding, which is otherwise UTF-8. A file may
+ * be compressed with gzip or zstd.
  *
  * <p>Empty rows are skipped, and spaces around a cell are removed. An empty cell is read as an
  * empty string for a {@code String}, and as null for other types. For a primitive, an empty cell

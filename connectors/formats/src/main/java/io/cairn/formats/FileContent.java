@@ -55,7 +55,7 @@ public record FileContent(
    *
    * @param name the name of the file, after which the record class is named
    * @param rows the maximum number of rows to return
-   * @param encoding the encoding of a text file, or null to detect UTF-8 or UTF-16
+   * @param encoding the encoding of a text file, or null for UTF-8; a byte-order mark overrides it
    * @throws IOException if the file is in no supported format or cannot be read; the message says
    *     why
    */

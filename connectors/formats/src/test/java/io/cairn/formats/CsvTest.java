@@ -2,6 +2,7 @@ package io.cairn.formats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.api.files.BrokenRecordException;
 import io.cairn.api.files.RecordFile;
@@ -48,8 +49,14 @@ class CsvTest {
   void tablesAreReadHoweverTheyWereSaved(String text) throws Exception {
     assertEquals(TRIPS, MemoryFiles.read(Csv.of(Trip.class), MemoryFiles.of(text)));
     for (Charset charset : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-      BlobInput bytes = MemoryFiles.of(text.getBytes(charset));
-      assertEquals(TRIPS, MemoryFiles.read(Csv.of(Trip.class), bytes), charset.name());
+      String plain = text.replace("\uFEFF", "");
+      BlobInput marked = MemoryFiles.of(("\uFEFF" + plain).getBytes(charset));
+      assertEquals(TRIPS, MemoryFiles.read(Csv.of(Trip.class), marked), charset.name());
+      BlobInput bytes = MemoryFiles.of(plain.getBytes(charset));
+      assertEquals(TRIPS, MemoryFiles.read(Csv.of(Trip.class).encoding(charset), bytes));
+      IOException refused =
+          assertThrows(IOException.class, () -> MemoryFiles.read(Csv.of(Trip.class), bytes));
+      assertTrue(refused.getMessage().contains("Csv.encoding"), refused.getMessage());
     }
     BlobInput bytes = MemoryFiles.of(text.replace("\uFEFF", "").getBytes(WINDOWS));
     assertEquals(TRIPS, MemoryFiles.read(Csv.of(Trip.class).encoding(WINDOWS), bytes));

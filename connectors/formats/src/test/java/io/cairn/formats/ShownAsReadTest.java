@@ -138,7 +138,7 @@ class ShownAsReadTest {
         List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, WINDOWS).get(random.nextInt(3));
     boolean marked = !charset.equals(WINDOWS) && random.nextBoolean();
     byte[] bytes = ((marked ? "\uFEFF" : "") + text).getBytes(charset);
-    Charset given = charset.equals(WINDOWS) ? WINDOWS : null;
+    Charset given = marked || charset.equals(StandardCharsets.UTF_8) ? null : charset;
     return new Saved(
         names, rows, MemoryFiles.of(random.nextInt(5) == 0 ? gzip(bytes) : bytes), given, text);
   }

@@ -50,9 +50,7 @@ final class SqlCommand implements Callable<Integer> {
   @Option(
       names = "--encoding",
       paramLabel = "CHARSET",
-      description =
-          "The encoding of files without a byte order mark (default: UTF-8, or UTF-16 if the"
-              + " file looks like it).")
+      description = "The encoding of files without a byte order mark (default: UTF-8).")
   private @Nullable String encoding;
 
   @Override

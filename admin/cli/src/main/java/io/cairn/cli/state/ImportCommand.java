@@ -121,7 +121,7 @@ final class ImportCommand implements Callable<Integer> {
   @Option(
       names = "--encoding",
       paramLabel = "NAME",
-      description = "The encoding of a text file that is neither UTF-8 nor UTF-16.")
+      description = "The encoding of a text file without a byte order mark (default: UTF-8).")
   private @Nullable Charset encoding;
 
   @Option(

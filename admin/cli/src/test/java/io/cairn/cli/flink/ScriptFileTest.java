@@ -2,6 +2,7 @@ package io.cairn.cli.flink;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.cli.CliException;
 import java.io.IOException;
@@ -31,8 +32,11 @@ class ScriptFileTest {
   void everyEncodingAndLineEndingGivesTheSameText() throws IOException {
     for (String end : List.of("\n", "\r\n", "\r")) {
       String text = SCRIPT.replace("\n", end);
-      for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
-        assertEquals(SCRIPT, ScriptFile.read(write(text, charset), null), charset);
+      assertEquals(SCRIPT, ScriptFile.read(write(text, "UTF-8"), null));
+      for (String charset : List.of("UTF-16LE", "UTF-16BE")) {
+        assertEquals(SCRIPT, ScriptFile.read(write(text, charset), charset), charset);
+        assertTrue(
+            refusal(write(text, charset), null).startsWith("a.sql:1: this line is not text"));
       }
       for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE")) {
         Path marked = write("\uFEFF" + text, charset);
@@ -53,7 +57,7 @@ class ScriptFileTest {
   void anEncodingThatCannotBeToldIsRefusedWithTheLine() throws IOException {
     assertEquals(
         "a.sql:2: this line is not text in UTF-8; name the file's encoding, as in --encoding"
-            + " windows-1252",
+            + " windows-1252 or UTF-16LE",
         refusal(write(SCRIPT, "windows-1252"), null));
   }
 

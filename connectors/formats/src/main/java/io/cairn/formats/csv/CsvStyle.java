@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The settings of a CSV format that concern the structure of a file and not its values. This class
  * is immutable.
  *
- * @param encoding the encoding of files without a byte-order mark, or null to detect UTF-8 or
- *     UTF-16
+ * @param encoding the encoding of files without a byte-order mark, or null for UTF-8
  * @param hasHeader whether files have a header
  * @param separator the field separator, or 0 to detect it
  * @param quotes whether fields may be enclosed in quotes

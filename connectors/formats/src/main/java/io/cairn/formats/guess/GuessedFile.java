@@ -21,6 +21,7 @@ import io.cairn.formats.text.TextRecords;
 import io.cairn.storage.blob.BlobInput;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -136,7 +137,7 @@ public record GuessedFile(
         Row.mapping(columns.type()).spelling(columns.spelling().spelling());
     CsvStyle style = CsvStyle.PLAIN;
     StringBuilder settings = new StringBuilder();
-    if (!form.equals(TextEncoding.of(bytes, null))) {
+    if (form.begin() == 0 && !form.charset().equals(StandardCharsets.UTF_8)) {
       style = style.encoding(form.charset());
       settings.append("\n    .encoding(Charset.forName(\"" + form.charset() + "\"))");
     }

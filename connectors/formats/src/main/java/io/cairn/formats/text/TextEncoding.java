@@ -5,6 +5,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,15 +20,22 @@ import org.jspecify.annotations.Nullable;
  */
 public record TextEncoding(Charset charset, int unit, boolean little, int begin, char lineEnd) {
 
-  /** The number of bytes at the start of a file from which its encoding is detected. */
+  /** The number of bytes at the start of a file that are examined. */
   private static final int HEAD_BYTES = 1 << 16;
 
   /**
-   * Detects the encoding of a file from its byte-order mark or from the zero bytes that are typical
-   * of UTF-16. The line ending is detected from the first lines.
+   * Matches a single zero byte at the start or beside a line break. UTF-16 is often valid UTF-8,
+   * and would give wrong text. A crash leaves runs of zeros in a file instead, which spoil only
+   * their own lines.
+   */
+  private static final Pattern UNMARKED_UTF_16 =
+      Pattern.compile(
+          "\\A(\\x00[^\\x00]|[^\\x00]\\x00(?!\\x00))|(?<!\\x00)\\x00[\\r\\n]|[\\r\\n]\\x00(?!\\x00)");
+
+  /**
+   * Reads the byte-order mark of a file, and detects the line ending from the first lines.
    *
-   * @param given the encoding of a file without a byte-order mark, or null to detect UTF-8 or
-   *     UTF-16
+   * @param given the encoding of a file without a byte-order mark, or null for UTF-8
    * @throws IOException if the file is not text; the message says what it is or what to do
    */
   public static TextEncoding of(BlobInput bytes, @Nullable Charset given) throws IOException {
@@ -34,16 +44,22 @@ public record TextEncoding(Charset charset, int unit, boolean little, int begin,
       head = in.readNBytes(HEAD_BYTES);
     }
     refuseOthers(head);
-    if (begins(head, 0xEF, 0xBB, 0xBF)) {
-      return form(StandardCharsets.UTF_8, 3, head);
+    try (BOMInputStream in =
+        BOMInputStream.builder()
+            .setByteArray(head)
+            .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+            .get()) {
+      if (in.hasBOM()) {
+        return form(Charset.forName(in.getBOMCharsetName()), in.getBOM().length(), head);
+      }
     }
-    if (begins(head, 0xFF, 0xFE)) {
-      return form(StandardCharsets.UTF_16LE, 2, head);
+    if (given == null
+        && UNMARKED_UTF_16.matcher(new String(head, StandardCharsets.ISO_8859_1)).find()) {
+      throw new IOException(
+          "it seems to be UTF-16 without a byte-order mark; save it as UTF-8, or name its encoding"
+              + " with Csv.encoding in a job and --encoding in a command");
     }
-    if (begins(head, 0xFE, 0xFF)) {
-      return form(StandardCharsets.UTF_16BE, 2, head);
-    }
-    return form(given == null ? guessed(head) : given, 0, head);
+    return form(given == null ? StandardCharsets.UTF_8 : given, 0, head);
   }
 
   private static void refuseOthers(byte[] head) throws IOException {
@@ -67,20 +83,6 @@ public record TextEncoding(Charset charset, int unit, boolean little, int begin,
       same = (head[i] & 0xFF) == bytes[i];
     }
     return same;
-  }
-
-  private static Charset guessed(byte[] head) {
-    int[] zeros = new int[2];
-    for (int i = 0; i < head.length; i++) {
-      zeros[i % 2] += head[i] == 0 ? 1 : 0;
-    }
-    int many = head.length / 4;
-    if (zeros[1] > many && zeros[0] < many / 8 + 1) {
-      return StandardCharsets.UTF_16LE;
-    }
-    return zeros[0] > many && zeros[1] < many / 8 + 1
-        ? StandardCharsets.UTF_16BE
-        : StandardCharsets.UTF_8;
   }
 
   private static TextEncoding form(Charset charset, int begin, byte[] head) {

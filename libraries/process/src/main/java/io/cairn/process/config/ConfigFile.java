@@ -1,9 +1,7 @@
 package io.cairn.process.config;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -84,8 +82,8 @@ public final class ConfigFile {
       if (Files.size(file) > MAX_BYTES) {
         throw new ConfigException(file + ": is larger than 1 MiB; is it a configuration file?");
       }
-      byte[] bytes = Files.readAllBytes(file);
-      return charsetOf(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+      MarkedText text = MarkedText.of(Files.readAllBytes(file), StandardCharsets.UTF_8);
+      return text.charset().newDecoder().decode(text.bytes()).toString();
     } catch (NoSuchFileException e) {
       throw new ConfigException(file + ": the configuration file does not exist");
     } catch (AccessDeniedException e) {
@@ -96,12 +94,6 @@ public final class ConfigFile {
     } catch (IOException e) {
       throw new ConfigException(file + ": cannot be read: " + e.getMessage());
     }
-  }
-
-  /** Windows' tools often save UTF-16, which begins with a byte order mark. */
-  private static Charset charsetOf(byte[] bytes) {
-    int mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
-    return mark == 0xfeff || mark == 0xfffe ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
   }
 
   private static @Nullable Node compose(String name, String text) {
