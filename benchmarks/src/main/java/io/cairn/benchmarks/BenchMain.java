@@ -15,7 +15,7 @@ import io.cairn.benchmarks.runtime.RuntimeCommand;
 import io.cairn.benchmarks.sqlcluster.PausesCommand;
 import io.cairn.benchmarks.sqlcluster.UnalignedCommand;
 import io.cairn.benchmarks.storage.StorageCommand;
-import io.cairn.process.CommonPool;
+import io.cairn.process.threads.CommonPool;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 

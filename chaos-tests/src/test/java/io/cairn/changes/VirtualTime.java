@@ -75,11 +75,11 @@ public final class VirtualTime {
             .stub()
             .on(WRITTEN);
     return Map.of(
-        "io.cairn.cli.admin.ChangeWatch",
+        "io.cairn.cli.changes.ChangeWatch",
         waits,
-        "io.cairn.cli.admin.JobStart",
+        "io.cairn.cli.changes.JobStart",
         waits,
-        "io.cairn.cli.admin.JobRescaleCommand",
+        "io.cairn.cli.changes.JobRescaleCommand",
         waits,
         "io.cairn.cli.client.Confirmation",
         MemberSubstitution.relaxed().method(named("line")).stub().on(WRITTEN),

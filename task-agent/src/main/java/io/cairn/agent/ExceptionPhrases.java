@@ -1,6 +1,6 @@
 package io.cairn.agent;
 
-import io.cairn.process.SafePhrases;
+import io.cairn.process.text.SafePhrases;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

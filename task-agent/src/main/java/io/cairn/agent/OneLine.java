@@ -1,7 +1,7 @@
 package io.cairn.agent;
 
-import io.cairn.process.ShortLine;
-import io.cairn.process.UrlPasswords;
+import io.cairn.process.text.ShortLine;
+import io.cairn.process.text.UrlPasswords;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,8 +2,8 @@ package io.cairn.agent;
 
 import io.cairn.api.BadRecordException;
 import io.cairn.api.files.BrokenLineException;
-import io.cairn.process.PrivateText;
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.PrivateText;
+import io.cairn.process.text.VisibleText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package io.cairn.agent;
 
 import io.cairn.api.files.BrokenLineException;
-import io.cairn.process.Advice;
-import io.cairn.process.Daemons;
-import io.cairn.process.SafePhrases;
-import io.cairn.process.ShortLine;
-import io.cairn.process.UrlPasswords;
+import io.cairn.process.text.Advice;
+import io.cairn.process.text.SafePhrases;
+import io.cairn.process.text.ShortLine;
+import io.cairn.process.text.UrlPasswords;
+import io.cairn.process.threads.Daemons;
 import io.cairn.storage.blob.StoreTrouble;
 import java.util.ArrayList;
 import java.util.Arrays;

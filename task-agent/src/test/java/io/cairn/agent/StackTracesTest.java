@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.process.PrivateText;
+import io.cairn.process.text.PrivateText;
 import io.cairn.storage.state.value.IncompatibleStateException;
 import java.io.IOException;
 import java.util.Arrays;

@@ -21,7 +21,7 @@ import io.cairn.api.Internal;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
 import io.cairn.api.bare.BarrierKind;
-import io.cairn.process.Daemons;
+import io.cairn.process.threads.Daemons;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.state.database.StateResources;
 import java.io.IOException;

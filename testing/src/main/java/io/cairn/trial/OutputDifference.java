@@ -1,6 +1,6 @@
 package io.cairn.trial;
 
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.VisibleText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import io.cairn.api.Serializer;
 import io.cairn.api.Step;
 import io.cairn.encoding.bytes.ByteReader;
 import io.cairn.encoding.bytes.ByteWriter;
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.VisibleText;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.cairn.cli;
 
 import io.cairn.agent.app.AgentMain;
-import io.cairn.cli.admin.AgentDrainCommand;
-import io.cairn.cli.admin.AgentListCommand;
-import io.cairn.cli.admin.AgentVerbs;
+import io.cairn.cli.agents.AgentDrainCommand;
+import io.cairn.cli.agents.AgentListCommand;
+import io.cairn.cli.agents.AgentVerbs;
 import io.cairn.cli.classes.BackgroundArchive;
 import io.cairn.process.ParentWatch;
 import java.nio.file.Path;

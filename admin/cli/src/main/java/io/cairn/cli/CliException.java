@@ -1,6 +1,6 @@
 package io.cairn.cli;
 
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.VisibleText;
 
 /** Ends a command with an error message for the user and an exit code. */
 public final class CliException extends RuntimeException {

@@ -1,18 +1,18 @@
 package io.cairn.cli;
 
-import io.cairn.cli.admin.EventsCommand;
-import io.cairn.cli.admin.GcCommand;
-import io.cairn.cli.admin.HealthCommand;
-import io.cairn.cli.admin.JobCommand;
-import io.cairn.cli.admin.LeaderCommand;
-import io.cairn.cli.admin.MemberCommand;
-import io.cairn.cli.admin.OperationCommand;
-import io.cairn.cli.admin.SavepointCommand;
 import io.cairn.cli.checkpoint.CheckpointCommand;
 import io.cairn.cli.classes.PrepareCommand;
+import io.cairn.cli.cluster.EventsCommand;
+import io.cairn.cli.cluster.GcCommand;
+import io.cairn.cli.cluster.HealthCommand;
+import io.cairn.cli.cluster.LeaderCommand;
+import io.cairn.cli.cluster.MemberCommand;
 import io.cairn.cli.completion.CompletionCommand;
 import io.cairn.cli.file.FileCommand;
 import io.cairn.cli.flink.FlinkCommand;
+import io.cairn.cli.jobs.JobCommand;
+import io.cairn.cli.jobs.OperationCommand;
+import io.cairn.cli.jobs.SavepointCommand;
 import io.cairn.cli.operations.ClusterCommand;
 import io.cairn.cli.operations.PoolCommand;
 import io.cairn.cli.report.BugReportCommand;

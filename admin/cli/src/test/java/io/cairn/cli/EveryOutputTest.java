@@ -6,9 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.cairn.cli.admin.DescribedApi;
 import io.cairn.cli.terminal.Screen;
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.VisibleText;
 import java.io.InputStream;
 import java.io.StringWriter;
 import java.nio.file.Files;

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.cli.admin.DescribedApi;
-import io.cairn.cli.admin.RecordedApi;
 import io.cairn.cli.terminal.Screen;
 import java.io.StringWriter;
 import java.nio.file.Files;

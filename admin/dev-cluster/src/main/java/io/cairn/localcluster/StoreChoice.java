@@ -2,7 +2,7 @@ package io.cairn.localcluster;
 
 import io.cairn.cli.hdfs.HadoopFiles;
 import io.cairn.process.LoopbackAddress;
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.VisibleText;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobStore;

@@ -32,7 +32,7 @@ import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.TaskPhase;
 import io.cairn.process.FreePorts;
 import io.cairn.process.HostPort;
-import io.cairn.process.Repeated;
+import io.cairn.process.threads.Repeated;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.cairn.process;
 
+import io.cairn.process.text.VisibleText;
 import java.net.InetSocketAddress;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

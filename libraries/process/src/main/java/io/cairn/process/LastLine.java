@@ -2,6 +2,8 @@ package io.cairn.process;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.process.text.VisibleText;
+import io.cairn.process.threads.WriteQueue;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

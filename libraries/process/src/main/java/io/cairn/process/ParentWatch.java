@@ -1,5 +1,7 @@
 package io.cairn.process;
 
+import io.cairn.process.threads.Daemons;
+import io.cairn.process.threads.WriteQueue;
 import java.io.IOException;
 import java.io.InputStream;
 

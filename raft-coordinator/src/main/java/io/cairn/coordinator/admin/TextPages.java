@@ -1,9 +1,9 @@
 package io.cairn.coordinator.admin;
 
 import io.cairn.coordinator.http.Reply;
-import io.cairn.process.Daemons;
-import io.cairn.process.Futures;
 import io.cairn.process.metrics.Metrics;
+import io.cairn.process.threads.Daemons;
+import io.cairn.process.threads.Futures;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

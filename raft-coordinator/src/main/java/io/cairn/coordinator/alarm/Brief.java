@@ -1,7 +1,7 @@
 package io.cairn.coordinator.alarm;
 
-import io.cairn.process.PrivateText;
-import io.cairn.process.ShortLine;
+import io.cairn.process.text.PrivateText;
+import io.cairn.process.text.ShortLine;
 import java.util.regex.Pattern;
 
 /** Shortens the cause of an alarm to about ten words. This class has no side effects. */

@@ -2,10 +2,10 @@ package io.cairn.coordinator.alarm;
 
 import io.cairn.admin.answer.ReplicaInfo.Trouble;
 import io.cairn.coordinator.state.model.ClusterState;
-import io.cairn.process.Repeated;
 import io.cairn.process.health.ProbeHistory;
 import io.cairn.process.health.Prober;
 import io.cairn.process.health.Reading;
+import io.cairn.process.threads.Repeated;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
 import io.cairn.storage.blob.StoreTrouble;

@@ -6,12 +6,12 @@ import io.cairn.process.ExitCode;
 import io.cairn.process.HaltingFaultHandler;
 import io.cairn.process.LastLine;
 import io.cairn.process.NameCache;
-import io.cairn.process.WriteQueue;
 import io.cairn.process.config.ConfigException;
 import io.cairn.process.logging.LogFormat;
 import io.cairn.process.logging.LogSetup;
 import io.cairn.process.logging.QueuedLog;
 import io.cairn.process.logging.RecentLines;
+import io.cairn.process.threads.WriteQueue;
 import java.io.IOException;
 import java.nio.file.Path;
 

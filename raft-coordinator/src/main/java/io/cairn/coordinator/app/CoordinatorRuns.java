@@ -1,10 +1,10 @@
 package io.cairn.coordinator.app;
 
 import io.cairn.coordinator.replication.ReplicaStartException;
-import io.cairn.process.Daemons;
 import io.cairn.process.FaultHandler;
 import io.cairn.process.Release;
 import io.cairn.process.config.ConfigException;
+import io.cairn.process.threads.Daemons;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;

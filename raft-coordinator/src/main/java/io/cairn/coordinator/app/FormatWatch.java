@@ -10,7 +10,7 @@ import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.state.model.AgentState;
 import io.cairn.coordinator.state.model.AgentStatus;
 import io.cairn.process.FaultHandler;
-import io.cairn.process.Repeated;
+import io.cairn.process.threads.Repeated;
 import io.cairn.protocol.FormatLevel;
 import java.time.Duration;
 import java.util.List;

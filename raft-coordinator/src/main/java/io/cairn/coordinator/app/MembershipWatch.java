@@ -7,7 +7,7 @@ import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.cluster.PeerClient;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.Membership;
-import io.cairn.process.Repeated;
+import io.cairn.process.threads.Repeated;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

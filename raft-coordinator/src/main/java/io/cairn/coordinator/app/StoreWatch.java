@@ -8,7 +8,7 @@ import io.cairn.coordinator.leader.store.StoreFit;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.SuspendableLeader;
 import io.cairn.coordinator.replication.node.JraftReplicatedState;
-import io.cairn.process.Repeated;
+import io.cairn.process.threads.Repeated;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

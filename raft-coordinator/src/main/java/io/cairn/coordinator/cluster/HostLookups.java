@@ -1,7 +1,7 @@
 package io.cairn.coordinator.cluster;
 
-import io.cairn.process.Daemons;
 import io.cairn.process.http.HttpAddress;
+import io.cairn.process.threads.Daemons;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;

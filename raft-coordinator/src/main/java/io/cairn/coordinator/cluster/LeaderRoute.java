@@ -11,7 +11,7 @@ import io.cairn.coordinator.replication.NotLeaderException;
 import io.cairn.coordinator.replication.OutcomeUnknownException;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
-import io.cairn.process.Futures;
+import io.cairn.process.threads.Futures;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

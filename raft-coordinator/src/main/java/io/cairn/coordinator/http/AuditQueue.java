@@ -1,7 +1,7 @@
 package io.cairn.coordinator.http;
 
-import io.cairn.process.WriteQueue;
 import io.cairn.process.metrics.Metrics;
+import io.cairn.process.threads.WriteQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;

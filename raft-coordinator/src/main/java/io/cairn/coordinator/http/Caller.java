@@ -1,9 +1,9 @@
 package io.cairn.coordinator.http;
 
 import io.cairn.process.HostPort;
-import io.cairn.process.VisibleText;
 import io.cairn.process.security.Grant;
 import io.cairn.process.security.Principal;
+import io.cairn.process.text.VisibleText;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.regex.Matcher;

@@ -6,7 +6,7 @@ import io.cairn.coordinator.replication.GroupChangeException;
 import io.cairn.coordinator.replication.NotLeaderException;
 import io.cairn.coordinator.replication.OutcomeUnknownException;
 import io.cairn.coordinator.replication.RuleFailedException;
-import io.cairn.process.Futures;
+import io.cairn.process.threads.Futures;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;

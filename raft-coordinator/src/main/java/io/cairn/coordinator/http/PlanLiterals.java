@@ -1,6 +1,6 @@
 package io.cairn.coordinator.http;
 
-import io.cairn.process.PrivateText;
+import io.cairn.process.text.PrivateText;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

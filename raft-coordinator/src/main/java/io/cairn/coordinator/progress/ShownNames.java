@@ -3,7 +3,7 @@ package io.cairn.coordinator.progress;
 import io.cairn.coordinator.state.graph.JobGraph;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.Upgrade;
-import io.cairn.process.OperatorNames;
+import io.cairn.process.text.OperatorNames;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.progress;
 
 import io.cairn.admin.answer.JobFlow.Endpoint;
-import io.cairn.process.UrlPasswords;
+import io.cairn.process.text.UrlPasswords;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

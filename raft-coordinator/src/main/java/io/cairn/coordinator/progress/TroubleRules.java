@@ -56,7 +56,7 @@ public final class TroubleRules {
 
   /**
    * Matches the exception name and the store's address at the start of a sink's error. The groups
-   * capture the marks of {@link io.cairn.process.PrivateText}, which must stay.
+   * capture the marks of {@link io.cairn.process.text.PrivateText}, which must stay.
    */
   private static final Pattern PREAMBLE =
       Pattern.compile(

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.process.PrivateText;
+import io.cairn.process.text.PrivateText;
 import java.util.List;
 
 /**

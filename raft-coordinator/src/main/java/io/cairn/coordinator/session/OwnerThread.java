@@ -1,8 +1,8 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.process.Daemons;
 import io.cairn.process.FaultHandler;
 import io.cairn.process.health.ThreadWork;
+import io.cairn.process.threads.Daemons;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;

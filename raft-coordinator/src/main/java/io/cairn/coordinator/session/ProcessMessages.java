@@ -6,7 +6,7 @@ import io.cairn.coordinator.state.model.AgentKill;
 import io.cairn.coordinator.state.model.Placement;
 import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.process.PrivateText;
+import io.cairn.process.text.PrivateText;
 import io.cairn.protocol.v1.CodeWarning;
 import io.cairn.protocol.v1.Exhaustion;
 import io.cairn.protocol.v1.ProcessEnd;

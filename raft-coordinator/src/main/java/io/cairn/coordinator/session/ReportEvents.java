@@ -12,7 +12,7 @@ import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.setting.SalvageWait;
 import io.cairn.coordinator.state.value.TaskPhase;
-import io.cairn.process.PrivateText;
+import io.cairn.process.text.PrivateText;
 import io.cairn.protocol.v1.AgentReport;
 import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.protocol.v1.SinkCommitted;

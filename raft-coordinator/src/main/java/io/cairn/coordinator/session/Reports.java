@@ -10,7 +10,7 @@ import io.cairn.coordinator.state.event.Event;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.state.setting.SalvageWait;
-import io.cairn.process.Futures;
+import io.cairn.process.threads.Futures;
 import io.cairn.protocol.v1.AgentMessage;
 import io.cairn.protocol.v1.AgentReport;
 import java.util.ArrayDeque;

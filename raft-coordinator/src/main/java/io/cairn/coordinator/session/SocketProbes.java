@@ -2,7 +2,7 @@ package io.cairn.coordinator.session;
 
 import io.cairn.coordinator.replication.election.LeaderWatch.ProbeResult;
 import io.cairn.coordinator.replication.election.PortProber;
-import io.cairn.process.Daemons;
+import io.cairn.process.threads.Daemons;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.replication.Await;
 import io.cairn.coordinator.replication.node.TestCluster;
-import io.cairn.process.Repeated;
+import io.cairn.process.threads.Repeated;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

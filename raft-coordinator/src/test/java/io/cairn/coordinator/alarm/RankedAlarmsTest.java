@@ -3,7 +3,7 @@ package io.cairn.coordinator.alarm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.process.PrivateText;
+import io.cairn.process.text.PrivateText;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

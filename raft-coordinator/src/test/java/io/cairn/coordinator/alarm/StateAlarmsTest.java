@@ -23,7 +23,7 @@ import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.Incarnation;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.TaskPhase;
-import io.cairn.process.PrivateText;
+import io.cairn.process.text.PrivateText;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

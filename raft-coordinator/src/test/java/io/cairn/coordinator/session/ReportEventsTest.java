@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.UnknownFieldSet;
 import io.cairn.coordinator.state.event.JobEvent;
 import io.cairn.coordinator.state.setting.SalvageWait;
-import io.cairn.process.PrivateText;
+import io.cairn.process.text.PrivateText;
 import io.cairn.protocol.v1.AgentReport;
 import io.cairn.protocol.v1.TaskPhase;
 import io.cairn.protocol.v1.TaskStatusUpdate;

@@ -1,7 +1,7 @@
 package io.cairn.agent.app;
 
 import io.cairn.agent.OneLine;
-import io.cairn.process.Repeated;
+import io.cairn.process.threads.Repeated;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.StoreOwner;
 import java.io.IOException;

@@ -20,7 +20,7 @@ import io.cairn.api.JobBuilder;
 import io.cairn.api.JobDefinition;
 import io.cairn.api.files.TransactionalFileSink;
 import io.cairn.api.generator.Generator;
-import io.cairn.process.Daemons;
+import io.cairn.process.threads.Daemons;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import io.cairn.storage.snapshot.LocalSnapshot;

@@ -1,6 +1,6 @@
 package io.cairn.agent.channel;
 
-import io.cairn.process.Repeated;
+import io.cairn.process.threads.Repeated;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;

@@ -2,7 +2,7 @@ package io.cairn.agent.code;
 
 import io.cairn.agent.OneLine;
 import io.cairn.agent.Stacks;
-import io.cairn.process.ShortLine;
+import io.cairn.process.text.ShortLine;
 import io.cairn.protocol.v1.CodeWarning;
 import java.lang.reflect.InaccessibleObjectException;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.cairn.agent.health;
 
-import io.cairn.process.Daemons;
 import io.cairn.process.ExitCode;
 import io.cairn.process.FaultHandler;
+import io.cairn.process.threads.Daemons;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.ref.SoftReference;

@@ -2,8 +2,8 @@ package io.cairn.agent.health;
 
 import io.cairn.agent.AgentEnd;
 import io.cairn.agent.threads.StuckTasks;
-import io.cairn.process.Daemons;
 import io.cairn.process.ExitCode;
+import io.cairn.process.threads.Daemons;
 import io.cairn.protocol.v1.ExitAnswer;
 import io.cairn.protocol.v1.ExitWish;
 import io.cairn.protocol.v1.OwnProbes;

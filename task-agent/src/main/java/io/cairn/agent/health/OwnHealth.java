@@ -1,12 +1,12 @@
 package io.cairn.agent.health;
 
 import io.cairn.agent.session.ProbeReports;
-import io.cairn.process.Repeated;
 import io.cairn.process.health.EssentialThreads;
 import io.cairn.process.health.Overload;
 import io.cairn.process.health.ProbeHistory;
 import io.cairn.process.health.Prober;
 import io.cairn.process.health.Reading;
+import io.cairn.process.threads.Repeated;
 import io.cairn.protocol.v1.Member;
 import io.cairn.protocol.v1.OwnProbes;
 import io.cairn.protocol.v1.StoreWarningReport;

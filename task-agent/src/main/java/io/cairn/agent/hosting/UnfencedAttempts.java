@@ -3,7 +3,7 @@ package io.cairn.agent.hosting;
 import io.cairn.agent.OwnedResources;
 import io.cairn.agent.runtime.SinkGates;
 import io.cairn.agent.threads.StuckTasks;
-import io.cairn.process.Repeated;
+import io.cairn.process.threads.Repeated;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.UnfencedAttempt;
 import java.time.Duration;

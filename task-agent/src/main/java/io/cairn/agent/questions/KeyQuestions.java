@@ -2,7 +2,7 @@ package io.cairn.agent.questions;
 
 import io.cairn.agent.OneLine;
 import io.cairn.agent.snapshot.SnapshotHandles;
-import io.cairn.process.Daemons;
+import io.cairn.process.threads.Daemons;
 import io.cairn.protocol.v1.KeyAnswer;
 import io.cairn.protocol.v1.KeyQuestion;
 import io.cairn.statereader.InspectException;

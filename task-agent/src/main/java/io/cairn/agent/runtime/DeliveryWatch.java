@@ -2,7 +2,7 @@ package io.cairn.agent.runtime;
 
 import io.cairn.agent.OneLine;
 import io.cairn.api.DeliveryProgress;
-import io.cairn.process.Daemons;
+import io.cairn.process.threads.Daemons;
 import java.util.Optional;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;

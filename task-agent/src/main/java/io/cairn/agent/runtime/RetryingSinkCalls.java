@@ -4,7 +4,7 @@ import io.cairn.agent.OneLine;
 import io.cairn.agent.Thrown;
 import io.cairn.agent.task.SinkCalls;
 import io.cairn.api.DeliveryProgress;
-import io.cairn.process.Daemons;
+import io.cairn.process.threads.Daemons;
 import io.cairn.storage.blob.BlobRefusedException;
 import io.cairn.storage.blob.StoreTrouble;
 import java.io.IOException;
@@ -118,7 +118,7 @@ final class RetryingSinkCalls implements SinkCalls {
 
   /**
    * Returns the error of the call that is being retried, or an empty string if there is none. The
-   * error has the marks of {@link io.cairn.process.PrivateText}.
+   * error has the marks of {@link io.cairn.process.text.PrivateText}.
    */
   String trouble() {
     return trouble;

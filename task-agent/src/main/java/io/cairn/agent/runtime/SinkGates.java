@@ -2,7 +2,7 @@ package io.cairn.agent.runtime;
 
 import io.cairn.agent.OneLine;
 import io.cairn.api.bare.SinkGate;
-import io.cairn.process.Daemons;
+import io.cairn.process.threads.Daemons;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;

@@ -1,7 +1,7 @@
 package io.cairn.agent.tap;
 
 import io.cairn.agent.task.TapPoint;
-import io.cairn.process.Daemons;
+import io.cairn.process.threads.Daemons;
 import io.cairn.protocol.v1.TapSample;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.cairn.agent.task.exchange.KeyAddress;
 import io.cairn.api.JobPlan;
 import io.cairn.api.OperatorCode;
 import io.cairn.api.OperatorKind;
-import io.cairn.process.ShortLine;
+import io.cairn.process.text.ShortLine;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import io.cairn.agent.code.JobCode;
 import io.cairn.agent.code.JobJars;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobPlan;
-import io.cairn.process.Daemons;
+import io.cairn.process.threads.Daemons;
 import io.cairn.protocol.v1.PlanAnswer;
 import io.cairn.protocol.v1.PlanQuestion;
 import io.cairn.storage.state.StateOutline;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.process.PrivateText;
+import io.cairn.process.text.PrivateText;
 import io.cairn.storage.blob.BlobRefusedException;
 import io.cairn.storage.blob.StoreTrouble;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import io.cairn.api.Serializers;
 import io.cairn.api.Source;
 import io.cairn.api.SpoolingSink;
 import io.cairn.api.TaskContext;
-import io.cairn.process.PrivateText;
+import io.cairn.process.text.PrivateText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -15,7 +15,7 @@ import io.cairn.cli.terminal.LiveBlock;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Words;
 import io.cairn.process.ExitCode;
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.VisibleText;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

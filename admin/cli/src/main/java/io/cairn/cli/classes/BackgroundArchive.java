@@ -1,7 +1,7 @@
 package io.cairn.cli.classes;
 
-import io.cairn.process.Daemons;
 import io.cairn.process.JavaOptions;
+import io.cairn.process.threads.Daemons;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.slf4j.Logger;

@@ -5,7 +5,7 @@ import io.cairn.admin.AdminException;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.SavepointInfo;
 import io.cairn.cli.CliException;
-import io.cairn.cli.admin.JobLaunch;
+import io.cairn.cli.changes.JobLaunch;
 import io.cairn.cli.terminal.Screen;
 import io.cairn.cli.wanted.FlinkSource;
 import io.cairn.cli.wanted.JobSubmission;

@@ -7,7 +7,7 @@ import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.CliException;
 import io.cairn.cli.client.AdminOptions;
 import io.cairn.process.ExitCode;
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.VisibleText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

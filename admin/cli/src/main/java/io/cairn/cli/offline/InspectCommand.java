@@ -12,7 +12,7 @@ import io.cairn.cli.terminal.Words;
 import io.cairn.coordinator.codec.StoredMetadata;
 import io.cairn.coordinator.state.model.Library;
 import io.cairn.process.ExitCode;
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.VisibleText;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.SnapshotVerifier;
 import io.cairn.storage.snapshot.SnapshotVerifier.Depth;

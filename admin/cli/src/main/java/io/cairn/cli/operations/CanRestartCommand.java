@@ -8,7 +8,7 @@ import io.cairn.admin.answer.ClusterInfo;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.client.AdminOptions;
 import io.cairn.process.ExitCode;
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.VisibleText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -4,7 +4,7 @@ import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.CliException;
-import io.cairn.cli.admin.ChangeWatch;
+import io.cairn.cli.changes.ChangeWatch;
 import io.cairn.process.ExitCode;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.cli.CliException;
-import io.cairn.cli.admin.StateLoss;
+import io.cairn.cli.changes.StateLoss;
 import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.client.Confirmation;
 import io.cairn.process.ExitCode;

@@ -6,7 +6,7 @@ import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.output.Format;
 import io.cairn.cli.terminal.Screen;
 import io.cairn.process.ExitCode;
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.VisibleText;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -3,7 +3,7 @@ package io.cairn.cli.output;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Screen;
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.VisibleText;
 import java.io.PrintWriter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

@@ -6,7 +6,7 @@ import io.cairn.admin.answer.ClusterInfo;
 import io.cairn.cli.CliException;
 import io.cairn.cli.client.AdminOptions;
 import io.cairn.process.ExitCode;
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.VisibleText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

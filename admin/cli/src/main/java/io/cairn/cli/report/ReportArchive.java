@@ -1,7 +1,7 @@
 package io.cairn.cli.report;
 
-import io.cairn.process.UrlPasswords;
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.UrlPasswords;
+import io.cairn.process.text.VisibleText;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;

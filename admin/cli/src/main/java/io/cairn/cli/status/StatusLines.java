@@ -10,7 +10,7 @@ import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
 import io.cairn.cli.terminal.Words;
 import io.cairn.process.HostPort;
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.VisibleText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.cairn.admin.answer.ClusterInfo;
 import io.cairn.admin.answer.HealthInfo;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.client.Majority;
-import io.cairn.process.Daemons;
+import io.cairn.process.threads.Daemons;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.cairn.cli.terminal;
 
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.VisibleText;
 import java.util.Arrays;
 
 /** Measures how many columns a text takes on a terminal. This class has no side effects. */

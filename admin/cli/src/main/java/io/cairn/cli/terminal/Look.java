@@ -1,6 +1,6 @@
 package io.cairn.cli.terminal;
 
-import io.cairn.process.UrlPasswords;
+import io.cairn.process.text.UrlPasswords;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

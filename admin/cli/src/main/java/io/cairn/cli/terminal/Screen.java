@@ -1,7 +1,7 @@
 package io.cairn.cli.terminal;
 
-import io.cairn.process.UrlPasswords;
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.UrlPasswords;
+import io.cairn.process.text.VisibleText;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.cairn.cli.terminal;
 
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.VisibleText;
 import java.text.Bidi;
 import java.util.ArrayList;
 import java.util.Collections;

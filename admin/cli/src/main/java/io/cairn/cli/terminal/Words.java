@@ -1,6 +1,6 @@
 package io.cairn.cli.terminal;
 
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.VisibleText;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

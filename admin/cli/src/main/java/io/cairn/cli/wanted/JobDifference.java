@@ -1,6 +1,6 @@
 package io.cairn.cli.wanted;
 
-import io.cairn.process.UrlPasswords;
+import io.cairn.process.text.UrlPasswords;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -10,7 +10,7 @@ import com.sun.net.httpserver.HttpsServer;
 import io.cairn.admin.AdminClient;
 import io.cairn.cli.CairnMain;
 import io.cairn.cli.CliException;
-import io.cairn.cli.admin.RecordedApi;
+import io.cairn.cli.RecordedApi;
 import io.cairn.process.HostPort;
 import io.cairn.process.tls.CertificateAuthority;
 import io.cairn.process.tls.CertificateAuthority.Issued;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.cli.CairnMain;
-import io.cairn.cli.admin.RecordedApi;
+import io.cairn.cli.RecordedApi;
 import io.cairn.cli.terminal.Screen;
 import io.cairn.process.ExitCode;
 import java.io.StringWriter;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.cli.CairnMain;
-import io.cairn.cli.admin.RecordedApi;
+import io.cairn.cli.RecordedApi;
 import io.cairn.process.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;

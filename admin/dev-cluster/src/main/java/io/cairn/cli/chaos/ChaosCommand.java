@@ -3,7 +3,7 @@ package io.cairn.cli.chaos;
 import io.cairn.admin.AdminException;
 import io.cairn.api.JobDefinitionException;
 import io.cairn.cli.CliException;
-import io.cairn.cli.admin.TypedJars;
+import io.cairn.cli.changes.TypedJars;
 import io.cairn.cli.flink.FlinkOptions;
 import io.cairn.cli.flink.ProgramTemplate;
 import io.cairn.localcluster.ChildFailedException;

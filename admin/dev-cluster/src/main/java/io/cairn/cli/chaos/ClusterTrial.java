@@ -6,7 +6,7 @@ import io.cairn.admin.Answers;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.localcluster.LocalCluster;
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.VisibleText;
 import io.cairn.trial.Proof;
 import java.io.IOException;
 import java.nio.file.Path;

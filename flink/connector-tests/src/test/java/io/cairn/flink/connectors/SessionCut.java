@@ -3,8 +3,8 @@ package io.cairn.flink.connectors;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.cairn.flink.FlinkCluster;
-import io.cairn.process.Daemons;
 import io.cairn.process.HostPort;
+import io.cairn.process.threads.Daemons;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,6 +1,6 @@
 package io.cairn.process.config;
 
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.VisibleText;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

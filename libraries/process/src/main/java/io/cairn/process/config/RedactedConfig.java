@@ -1,8 +1,8 @@
 package io.cairn.process.config;
 
-import io.cairn.process.ShortLine;
-import io.cairn.process.UrlPasswords;
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.ShortLine;
+import io.cairn.process.text.UrlPasswords;
+import io.cairn.process.text.VisibleText;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.cairn.process.diagnostics;
 
-import io.cairn.process.PrivateText;
 import io.cairn.process.Release;
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.PrivateText;
+import io.cairn.process.text.VisibleText;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MonitorInfo;
 import java.lang.management.ThreadInfo;

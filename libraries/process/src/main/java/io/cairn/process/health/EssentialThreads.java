@@ -1,7 +1,7 @@
 package io.cairn.process.health;
 
-import io.cairn.process.Repeated;
 import io.cairn.process.metrics.Metrics;
+import io.cairn.process.threads.Repeated;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Arrays;

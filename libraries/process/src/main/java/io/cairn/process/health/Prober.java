@@ -1,7 +1,7 @@
 package io.cairn.process.health;
 
-import io.cairn.process.Daemons;
-import io.cairn.process.Repeated;
+import io.cairn.process.threads.Daemons;
+import io.cairn.process.threads.Repeated;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,9 +1,9 @@
 package io.cairn.process.history;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.cairn.process.Repeated;
-import io.cairn.process.VisibleText;
-import io.cairn.process.WriteQueue;
+import io.cairn.process.text.VisibleText;
+import io.cairn.process.threads.Repeated;
+import io.cairn.process.threads.WriteQueue;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;

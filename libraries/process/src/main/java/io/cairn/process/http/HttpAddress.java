@@ -1,7 +1,7 @@
 package io.cairn.process.http;
 
-import io.cairn.process.Futures;
 import io.cairn.process.HostPort;
+import io.cairn.process.threads.Futures;
 import io.cairn.process.tls.HostName;
 import java.net.ConnectException;
 import java.net.Inet6Address;

@@ -3,7 +3,7 @@ package io.cairn.process.launch;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.cairn.process.Daemons;
+import io.cairn.process.threads.Daemons;
 import java.io.Closeable;
 import java.io.FileOutputStream;
 import java.io.IOException;

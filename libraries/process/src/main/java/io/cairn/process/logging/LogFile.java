@@ -10,7 +10,7 @@ import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.util.FileSize;
-import io.cairn.process.WriteQueue;
+import io.cairn.process.threads.WriteQueue;
 import java.nio.file.Path;
 import org.slf4j.LoggerFactory;
 

@@ -3,7 +3,7 @@ package io.cairn.process.logging;
 import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxy;
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.VisibleText;
 
 /**
  * Formats log events as plain text. Each event is exactly one line, optionally followed by a stack

@@ -3,7 +3,7 @@ package io.cairn.process.logging;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxy;
-import io.cairn.process.SafePhrases;
+import io.cairn.process.text.SafePhrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

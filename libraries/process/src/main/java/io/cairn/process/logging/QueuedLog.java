@@ -7,7 +7,7 @@ import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import io.cairn.process.LastLine;
-import io.cairn.process.WriteQueue;
+import io.cairn.process.threads.WriteQueue;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;

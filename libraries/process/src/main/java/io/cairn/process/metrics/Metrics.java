@@ -1,7 +1,7 @@
 package io.cairn.process.metrics;
 
 import io.cairn.process.Release;
-import io.cairn.process.VisibleText;
+import io.cairn.process.text.VisibleText;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;

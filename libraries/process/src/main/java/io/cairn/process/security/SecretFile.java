@@ -1,6 +1,6 @@
 package io.cairn.process.security;
 
-import io.cairn.process.Repeated;
+import io.cairn.process.threads.Repeated;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

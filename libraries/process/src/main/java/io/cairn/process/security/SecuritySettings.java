@@ -1,8 +1,8 @@
 package io.cairn.process.security;
 
-import io.cairn.process.Repeated;
 import io.cairn.process.config.ConfigException;
 import io.cairn.process.config.ConfigSection;
+import io.cairn.process.threads.Repeated;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

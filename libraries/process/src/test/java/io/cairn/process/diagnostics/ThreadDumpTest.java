@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.process.PrivateText;
+import io.cairn.process.text.PrivateText;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 

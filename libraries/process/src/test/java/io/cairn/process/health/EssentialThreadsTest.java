@@ -2,7 +2,7 @@ package io.cairn.process.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.process.Daemons;
+import io.cairn.process.threads.Daemons;
 import java.util.ArrayDeque;
 import java.util.concurrent.ExecutorService;
 import java.util.function.LongSupplier;

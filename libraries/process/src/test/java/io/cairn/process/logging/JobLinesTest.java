@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
-import io.cairn.process.PrivateText;
+import io.cairn.process.text.PrivateText;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.cairn.process.security;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.process.Repeated;
+import io.cairn.process.threads.Repeated;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Semaphore;

@@ -8,7 +8,7 @@ import io.cairn.coordinator.replication.Leadership;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.state.model.ClusterState;
 import io.cairn.coordinator.state.model.JobState;
-import io.cairn.process.Repeated;
+import io.cairn.process.threads.Repeated;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.cairn.coordinator.progress.FailingJob;
 import io.cairn.coordinator.progress.ShownNames;
 import io.cairn.coordinator.state.failure.Failure;
 import io.cairn.coordinator.state.model.JobState;
-import io.cairn.process.PrivateText;
+import io.cairn.process.text.PrivateText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -24,7 +24,7 @@ import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.JobStatus;
 import io.cairn.coordinator.state.value.JobId;
-import io.cairn.process.Repeated;
+import io.cairn.process.threads.Repeated;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

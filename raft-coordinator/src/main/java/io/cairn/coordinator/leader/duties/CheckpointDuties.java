@@ -26,7 +26,7 @@ import io.cairn.coordinator.state.rules.checkpoints.IdleJobs;
 import io.cairn.coordinator.state.setting.CheckpointSchedule;
 import io.cairn.coordinator.state.setting.JobSettings;
 import io.cairn.coordinator.state.setting.Setting;
-import io.cairn.process.PrivateText;
+import io.cairn.process.text.PrivateText;
 import org.jspecify.annotations.Nullable;
 
 /**

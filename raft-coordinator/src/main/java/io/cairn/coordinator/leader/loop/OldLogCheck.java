@@ -17,7 +17,7 @@ import io.cairn.coordinator.state.model.JobState;
 import io.cairn.coordinator.state.model.OldLog;
 import io.cairn.coordinator.state.model.Outcome;
 import io.cairn.coordinator.state.value.RuleLevel;
-import io.cairn.process.Futures;
+import io.cairn.process.threads.Futures;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

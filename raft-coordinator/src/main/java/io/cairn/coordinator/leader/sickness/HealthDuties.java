@@ -33,7 +33,7 @@ import io.cairn.coordinator.state.value.AgentId;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.state.value.TaskPhase;
-import io.cairn.process.PrivateText;
+import io.cairn.process.text.PrivateText;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

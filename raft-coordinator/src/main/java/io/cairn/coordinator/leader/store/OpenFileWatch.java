@@ -1,8 +1,8 @@
 package io.cairn.coordinator.leader.store;
 
 import io.cairn.coordinator.replication.ReplicatedState;
-import io.cairn.process.Daemons;
-import io.cairn.process.Repeated;
+import io.cairn.process.threads.Daemons;
+import io.cairn.process.threads.Repeated;
 import io.cairn.storage.blob.AppendingStore;
 import io.cairn.storage.blob.BlobStore;
 import java.util.concurrent.ScheduledThreadPoolExecutor;

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.leader.store;
 
-import io.cairn.process.Daemons;
+import io.cairn.process.threads.Daemons;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 

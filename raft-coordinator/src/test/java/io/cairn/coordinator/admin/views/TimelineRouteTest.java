@@ -16,7 +16,7 @@ import io.cairn.coordinator.state.event.MemberEvent;
 import io.cairn.coordinator.state.value.JobId;
 import io.cairn.coordinator.state.value.RuleLevel;
 import io.cairn.coordinator.state.value.TaskPhase;
-import io.cairn.process.PrivateText;
+import io.cairn.process.text.PrivateText;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

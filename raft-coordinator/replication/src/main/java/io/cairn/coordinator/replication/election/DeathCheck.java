@@ -1,8 +1,8 @@
 package io.cairn.coordinator.replication.election;
 
 import io.cairn.coordinator.replication.election.LeaderWatch.ProbeResult;
-import io.cairn.process.Daemons;
 import io.cairn.process.HostPort;
+import io.cairn.process.threads.Daemons;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;

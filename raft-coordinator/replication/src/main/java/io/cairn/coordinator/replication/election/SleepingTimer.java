@@ -3,7 +3,7 @@ package io.cairn.coordinator.replication.election;
 import com.alipay.sofa.jraft.util.timer.Timeout;
 import com.alipay.sofa.jraft.util.timer.Timer;
 import com.alipay.sofa.jraft.util.timer.TimerTask;
-import io.cairn.process.Daemons;
+import io.cairn.process.threads.Daemons;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;

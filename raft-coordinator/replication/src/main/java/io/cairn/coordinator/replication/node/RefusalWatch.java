@@ -5,7 +5,7 @@ import io.cairn.coordinator.replication.AppliedListener;
 import io.cairn.coordinator.replication.HeldEntry;
 import io.cairn.coordinator.replication.rpc.JraftAddresses;
 import io.cairn.coordinator.state.event.MemberEvent;
-import io.cairn.process.Repeated;
+import io.cairn.process.threads.Repeated;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

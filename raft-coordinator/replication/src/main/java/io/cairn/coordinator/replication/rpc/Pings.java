@@ -2,7 +2,7 @@ package io.cairn.coordinator.replication.rpc;
 
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.cairn.process.Daemons;
+import io.cairn.process.threads.Daemons;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
