@@ -1,19 +1,14 @@
 package io.cairn.benchmarks;
 
 import io.cairn.benchmarks.ageing.AgeingCommand;
+import io.cairn.benchmarks.commands.CommandTimes;
 import io.cairn.benchmarks.commit.CommitCommand;
 import io.cairn.benchmarks.commit.GoalCommand;
 import io.cairn.benchmarks.coordinator.CoordinatorBench;
 import io.cairn.benchmarks.formats.FormatsCommand;
 import io.cairn.benchmarks.kafka.KafkaCommand;
 import io.cairn.benchmarks.nexmark.NexmarkCommand;
-import io.cairn.benchmarks.release.CommandTimes;
-import io.cairn.benchmarks.release.FormsCommand;
-import io.cairn.benchmarks.release.ReleaseCommand;
-import io.cairn.benchmarks.runtime.BusyMachineCommand;
 import io.cairn.benchmarks.runtime.RuntimeCommand;
-import io.cairn.benchmarks.sqlcluster.PausesCommand;
-import io.cairn.benchmarks.sqlcluster.UnalignedCommand;
 import io.cairn.benchmarks.storage.StorageCommand;
 import io.cairn.process.threads.CommonPool;
 import picocli.CommandLine;
@@ -36,13 +31,8 @@ import picocli.CommandLine.Command;
       StorageCommand.class,
       RuntimeCommand.class,
       NexmarkCommand.class,
-      PausesCommand.class,
-      UnalignedCommand.class,
-      ReleaseCommand.class,
       CommandTimes.class,
-      BusyMachineCommand.class,
       AgeingCommand.class,
-      FormsCommand.class,
       FormatsCommand.class,
       KafkaCommand.class
     })

@@ -13,7 +13,6 @@ import io.cairn.examples.nexmark.Bid;
 import io.cairn.examples.nexmark.Event;
 import io.cairn.examples.nexmark.Events;
 import io.cairn.examples.nexmark.JoinQueries;
-import io.cairn.examples.nexmark.LongFormQueries;
 import io.cairn.examples.nexmark.Queries;
 import io.cairn.local.LocalJob;
 import java.lang.management.ManagementFactory;
@@ -76,23 +75,6 @@ final class CairnNexmark {
         case 5 -> counted(queries.q5(bids));
         case 7 -> counted(queries.q7(bids));
         case 11 -> counted(queries.q11(bids));
-        default -> throw new IllegalArgumentException("query " + query);
-      }
-    };
-  }
-
-  /**
-   * Returns query 0, 5 or 7, written in the long form of the job API. In that form, each step is an
-   * explicit operator.
-   */
-  static Job longForm(int query, long count, Events events) {
-    return (builder, arguments) -> {
-      LongFormQueries queries = new LongFormQueries(PARALLELISM);
-      Stream<Bid> bids = queries.bids(events(builder, count, events));
-      switch (query) {
-        case 0 -> counted(bids);
-        case 5 -> counted(queries.q5(bids));
-        case 7 -> counted(queries.q7(bids));
         default -> throw new IllegalArgumentException("query " + query);
       }
     };

@@ -271,12 +271,6 @@ public final class CairnCluster implements SqlEngine {
     return job().info().state().equals("FINISHED");
   }
 
-  /** Returns, by checkpoint, the first time at which a coordinator has applied the last ack. */
-  Map<Long, Long> lastAckMillis() throws IOException {
-    return HistoryFiles.lastAckMillis(
-        processes.coordinators().stream().map(processes.directory()::resolve).toList());
-  }
-
   @Override
   public void endWarmUp() throws IOException {
     pausesOfWarmUp = allPauses();

@@ -24,8 +24,6 @@ import java.util.TreeMap;
 final class FlinkCluster implements SqlEngine {
   private static final String HOST = "127.0.0.1";
   private static final int JOB_MANAGER_HEAP_MIB = 768;
-  private static final int ZOOKEEPER_HEAP_MIB = 256;
-  private static final int ZOOKEEPERS = 3;
 
   /** The bounds of Cairn's histogram of pauses, in milliseconds. */
   private static final double[] PAUSE_BOUNDS = {
@@ -35,7 +33,7 @@ final class FlinkCluster implements SqlEngine {
   private final Path directory;
   private final List<String> settings = new ArrayList<>();
   private final List<ChildProcess> processes = new ArrayList<>();
-  private final List<ChildProcess> zooKeepers = new ArrayList<>();
+
   private final Memory memory;
   private final int restPort;
   private String job = "";
@@ -69,32 +67,6 @@ final class FlinkCluster implements SqlEngine {
             "execution.checkpointing.dir=" + directory.resolve("checkpoints").toUri(),
             "web.checkpoints.history=1000",
             "restart-strategy.type=none"));
-  }
-
-  /**
-   * Turns on Flink's high availability, with three servers of the ZooKeeper that Flink ships. Call
-   * it before {@link #submit}.
-   */
-  void startZooKeeper() throws IOException {
-    Iterator<Integer> ports = FreePorts.find(3 * ZOOKEEPERS).iterator();
-    StringBuilder common =
-        new StringBuilder("initLimit=10\nsyncLimit=5\nadmin.enableServer=false\n");
-    List<String> quorum = new ArrayList<>();
-    for (int id = 1; id <= ZOOKEEPERS; id++) {
-      String forClients = HOST + ":" + ports.next();
-      quorum.add(forClients);
-      common.append(
-          "server.%d=%s:%d:%d;%s%n".formatted(id, HOST, ports.next(), ports.next(), forClients));
-    }
-    for (int id = 1; id <= ZOOKEEPERS; id++) {
-      Path data = Files.createDirectory(directory.resolve("zookeeper-" + id));
-      Files.writeString(data.resolve("myid"), "" + id);
-      Path file = Files.writeString(data.resolve("zoo.cfg"), common + "dataDir=" + data);
-      zooKeepers.add(launch(Jvm.quickStart(ZOOKEEPER_HEAP_MIB), "zookeeper", file.toString()));
-    }
-    settings.add("high-availability.type=zookeeper");
-    settings.add("high-availability.zookeeper.quorum=" + String.join(",", quorum));
-    settings.add("high-availability.storageDir=" + directory.resolve("recovery").toUri());
   }
 
   /** Starts the processes, and returns when the script's job has been submitted. */
@@ -186,7 +158,7 @@ final class FlinkCluster implements SqlEngine {
   @Override
   public void close() throws IOException {
     processes.forEach(ChildProcess::kill);
-    zooKeepers.forEach(ChildProcess::kill);
+
     Directories.delete(directory);
   }
 }

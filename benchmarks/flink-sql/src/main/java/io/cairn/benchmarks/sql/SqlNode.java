@@ -13,7 +13,6 @@ import org.apache.flink.configuration.RestOptions;
 import org.apache.flink.runtime.entrypoint.StandaloneSessionClusterEntrypoint;
 import org.apache.flink.runtime.taskexecutor.TaskExecutorResourceUtils;
 import org.apache.flink.runtime.taskexecutor.TaskManagerRunner;
-import org.apache.flink.shaded.zookeeper3.org.apache.zookeeper.server.quorum.QuorumPeerMain;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.table.api.bridge.java.StreamTableEnvironment;
 
@@ -29,9 +28,8 @@ public final class SqlNode {
    * then prints {@code ready} and the job's id.
    *
    * @param args {@code script QUERY SOURCE-OPTIONS SINK-OPTIONS}, or {@code measured QUERY EVENTS
-   *     PER-SECOND METER-FILE}, or {@code zookeeper CONFIGURATION-FILE}, or {@code jobmanager} or
-   *     {@code taskmanager} with the file of the script and Flink's settings, each as {@code
-   *     KEY=VALUE}
+   *     PER-SECOND METER-FILE}, or {@code jobmanager} or {@code taskmanager} with the file of the
+   *     script and Flink's settings, each as {@code KEY=VALUE}
    */
   public static void main(String[] args) throws Exception {
     if (args[0].equals("script")) {
@@ -44,10 +42,7 @@ public final class SqlNode {
       System.out.print(sql.measured(Integer.parseInt(args[1]), Path.of(args[4])).text());
       return;
     }
-    if (args[0].equals("zookeeper")) {
-      QuorumPeerMain.main(new String[] {args[1]});
-      return;
-    }
+
     Map<String, String> values = new HashMap<>();
     for (int i = 2; i < args.length; i++) {
       String[] setting = args[i].split("=", 2);

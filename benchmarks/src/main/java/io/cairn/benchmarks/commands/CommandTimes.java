@@ -1,4 +1,4 @@
-package io.cairn.benchmarks.release;
+package io.cairn.benchmarks.commands;
 
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
