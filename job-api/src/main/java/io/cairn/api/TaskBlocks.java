@@ -19,7 +19,7 @@ public interface TaskBlocks {
   /** Returns the name of each series that has blocks, with the number of its first block. */
   SortedMap<String, Long> series();
 
-  /** Appends a block to a series. */
+  /** Appends a block to a series, or replaces one of its blocks. */
   void put(String series, long number, byte[] block);
 
   /** Returns a block, or null if there is none. Any thread may call this method. */

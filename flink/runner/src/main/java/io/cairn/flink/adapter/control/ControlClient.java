@@ -1,6 +1,7 @@
 package io.cairn.flink.adapter.control;
 
 import io.cairn.api.bare.BareContext;
+import io.cairn.flink.adapter.bytes.Rope;
 import io.cairn.flink.adapter.control.Message.Kind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -70,7 +71,7 @@ public final class ControlClient
      * @param restoredCheckpointId Flink's id of the checkpoint or savepoint that is restored
      * @param hasState whether the job continues from state of Cairn
      */
-    void open(byte[] share, OptionalLong restoredCheckpointId, boolean hasState) throws Exception;
+    void open(Rope share, OptionalLong restoredCheckpointId, boolean hasState) throws Exception;
 
     /** Tells the subtask that all subtasks of the job are ready. */
     void go() throws Exception;
@@ -94,8 +95,8 @@ public final class ControlClient
   private final BareContext context;
   private final ClassLoader loader;
   private final Listener listener;
-  private final Message.Decoder messages = new Message.Decoder();
-  private final Message.Decoder replies = new Message.Decoder();
+  private final Message.Decoder messages;
+  private final Message.Decoder replies;
   private final Object sending = new Object();
   private final AtomicLong requestNumbers = new AtomicLong();
   private final Map<Long, CompletableFuture<Message>> requests = new ConcurrentHashMap<>();
@@ -112,14 +113,16 @@ public final class ControlClient
     this.context = context;
     this.loader = loader;
     this.listener = listener;
+    this.messages = new Message.Decoder(context::scratchDirectory);
+    this.replies = new Message.Decoder(context::scratchDirectory);
   }
 
   /**
    * Sends the subtask's restored operator state to the control task, which redistributes it among
    * the subtasks of the vertex. The state may have any size.
    */
-  public void offer(byte[] state) {
-    send(Message.of(Kind.OFFER, context.restoredCheckpoint(), state));
+  public void offer(Rope state) {
+    send(Message.withState(Kind.OFFER, context.restoredCheckpoint(), state));
   }
 
   /** Reports that the subtask's operators are open. */
@@ -221,7 +224,7 @@ public final class ControlClient
     switch (message.kind()) {
       case OPEN, START ->
           listener.open(
-              message.payload(),
+              message.state(),
               message.number() == Message.NO_CHECKPOINT
                   ? OptionalLong.empty()
                   : OptionalLong.of(message.number()),
@@ -367,7 +370,7 @@ public final class ControlClient
   private void send(Message message) {
     synchronized (sending) {
       if (!closed) {
-        message.encode().forEach(piece -> context.sendFeedback(EDGE, 0, piece));
+        message.encode().forEachRemaining(piece -> context.sendFeedback(EDGE, 0, piece));
       }
     }
   }

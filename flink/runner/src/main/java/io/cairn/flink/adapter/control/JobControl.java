@@ -4,6 +4,7 @@ import io.cairn.api.OperatorState;
 import io.cairn.api.Serializers;
 import io.cairn.api.bare.BareContext;
 import io.cairn.api.bare.BarrierKind;
+import io.cairn.flink.adapter.bytes.Rope;
 import io.cairn.flink.adapter.control.ControlState.Chain;
 import io.cairn.flink.adapter.control.Message.Kind;
 import io.cairn.flink.adapter.metrics.JobReporters;
@@ -141,7 +142,7 @@ final class JobControl {
         new HostedCoordinator.Services(
             context.task(), loader, mainThread, outbox, new CoordinatorStoreImpl(), metrics);
     for (Vertex vertex : plan.vertices()) {
-      Subtasks heard = new Subtasks(outbox.parallelism(vertex));
+      Subtasks heard = new Subtasks(outbox.parallelism(vertex), context::scratchDirectory);
       subtasks.add(heard);
       rejoins.add(new Rejoins(outbox.parallelism(vertex)));
       if (plan.awaitsEndOf(vertex)) {
@@ -164,14 +165,14 @@ final class JobControl {
   }
 
   private Optional<ControlState> restore() throws IOException {
-    List<byte[]> stored = slot.restored();
-    hasState = !stored.isEmpty() && stored.get(0).length > 0;
+    List<Rope> stored = slot.restored();
+    hasState = !stored.isEmpty() && stored.get(0).length() > 0;
     if (hasState) {
       if (context.restoredJob().isPresent() && !layout.get().isEmpty()) {
         RestoreCheck.requireSameMeanings(StoredLayout.decode(layout.get().get(0)), plan, context);
       }
       return Optional.of(
-          RestoreCheck.adopt(ControlState.decode(stored.get(0)), plan, context, loader));
+          RestoreCheck.adopt(ControlState.decode(stored.get(0).toArray()), plan, context, loader));
     }
     return plan.savepoint().isPresent()
         ? Optional.of(importSavepoint(plan.savepoint().get().path()))
@@ -221,7 +222,9 @@ final class JobControl {
       case SNAPSHOT_TAKEN -> {
         heard.snapshotTaken(subtask, message.number());
         if (plan.restartsRegions()) {
-          rejoins.get(vertexIndex).snapshotTaken(subtask, message.number(), message.payload());
+          rejoins
+              .get(vertexIndex)
+              .snapshotTaken(subtask, message.number(), Rope.of(message.payload()));
         }
       }
       case ALIGNED ->
@@ -270,10 +273,10 @@ final class JobControl {
     return answer;
   }
 
-  private void share(Vertex vertex, List<byte[]> shares) {
+  private void share(Vertex vertex, List<Rope> shares) {
     Kind kind = hasState ? Kind.OPEN : Kind.START;
     for (int subtask = 0; subtask < shares.size(); subtask++) {
-      outbox.add(vertex, subtask, Message.of(kind, restoredId, shares.get(subtask)));
+      outbox.add(vertex, subtask, Message.withState(kind, restoredId, shares.get(subtask)));
     }
     coordinators.of(vertex).forEach(HostedCoordinator::subtasksAreReady);
     rejoins.get(vertex.index()).started(plan.restartsRegions() ? shares : List.of());
@@ -284,9 +287,12 @@ final class JobControl {
     if (!restarts.hasStarted()) {
       subtasks
           .get(vertex.index())
-          .offered(subtask, offer.payload())
+          .offered(subtask, offer.state())
           .ifPresent(all -> share(vertex, all));
-    } else if (checkpoints().isOwn(offer.number())) {
+      return;
+    }
+    offer.state().deleteFiles();
+    if (checkpoints().isOwn(offer.number())) {
       checkpoints().completed(offer.number()); // This task may not have heard of that yet.
       restarts.restored(subtask, offer.number());
     } else {
@@ -314,7 +320,7 @@ final class JobControl {
         boolean own = share.checkpointId() > 0;
         long id = own ? checkpoints().flinkId(share.checkpointId()) : restoredId;
         Kind kind = own || hasState ? Kind.OPEN : Kind.START;
-        outbox.add(vertex, share.subtask(), Message.of(kind, id, share.bytes()));
+        outbox.add(vertex, share.subtask(), Message.withState(kind, id, share.bytes()));
         coordinators.of(vertex).forEach(hosted -> hosted.subtaskRestored(share.subtask(), id));
       }
     }
@@ -363,7 +369,7 @@ final class JobControl {
 
   void beforeBarrier(long checkpointId, BarrierKind kind) throws IOException {
     Optional<ControlState> state = checkpoints().announce(checkpointId, kind, origin);
-    slot.put(state.isPresent() ? state.get().encode() : new byte[0]);
+    slot.put(Rope.of(state.isPresent() ? state.get().encode() : new byte[0]));
     layout.set(
         state.isPresent() ? List.of(StoredLayout.of(state.get(), plan).encode()) : List.of());
     undecided.add(checkpointId);

@@ -1,11 +1,22 @@
 package io.cairn.flink.adapter.control;
 
+import io.cairn.flink.adapter.bytes.Rope;
+import io.cairn.flink.adapter.bytes.Spool;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.apache.flink.runtime.jobgraph.OperatorID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A message between a subtask and the control task, which stands in for Flink's JobManager. Both
@@ -13,19 +24,17 @@ import org.apache.flink.runtime.jobgraph.OperatorID;
  *
  * @param number a number whose meaning depends on the kind
  * @param operator the operator that the message concerns, or {@link #NO_OPERATOR}
+ * @param state the operator state that starts a subtask. A message with such state has no payload.
  */
 @SuppressWarnings("ArrayRecordComponent") // messages are never compared
-record Message(Kind kind, long number, OperatorID operator, byte[] payload) {
+record Message(Kind kind, long number, OperatorID operator, byte[] payload, Rope state) {
   static final OperatorID NO_OPERATOR = new OperatorID(0, 0);
 
   /** The number in {@link Kind#START} if the job starts without a savepoint of Flink. */
   static final long NO_CHECKPOINT = -1;
 
-  /**
-   * The largest payload of one piece. A larger payload is sent in several pieces, because a channel
-   * limits the size of what it carries at once.
-   */
-  static final int MAX_PIECE_BYTES = 1 << 20;
+  private static final Rope NO_STATE = Rope.join(List.of());
+  private static final Set<Kind> WITH_STATE = EnumSet.of(Kind.OFFER, Kind.OPEN, Kind.START);
 
   private static final int HEADER_BYTES = 1 + 1 + Long.BYTES + 2 * Long.BYTES;
   private static final List<Kind> KINDS = List.of(Kind.values());
@@ -88,6 +97,14 @@ record Message(Kind kind, long number, OperatorID operator, byte[] payload) {
     FINISHED
   }
 
+  Message(Kind kind, long number, OperatorID operator, byte[] payload) {
+    this(kind, number, operator, payload, NO_STATE);
+  }
+
+  static Message withState(Kind kind, long number, Rope state) {
+    return new Message(kind, number, NO_OPERATOR, new byte[0], state);
+  }
+
   static Message of(Kind kind) {
     return of(kind, 0, new byte[0]);
   }
@@ -100,29 +117,42 @@ record Message(Kind kind, long number, OperatorID operator, byte[] payload) {
     return new Message(kind, number, NO_OPERATOR, payload);
   }
 
-  /** Returns the pieces, which must be sent in order and with no other message between them. */
-  List<byte[]> encode() {
-    List<byte[]> pieces = new ArrayList<>();
-    int start = 0;
-    do {
-      int length = Math.min(MAX_PIECE_BYTES, payload.length - start);
-      pieces.add(
-          ByteBuffer.allocate(HEADER_BYTES + length)
-              .put((byte) KINDS.indexOf(kind))
-              .put((byte) (start + length == payload.length ? 1 : 0))
-              .putLong(number)
-              .putLong(operator.getLowerPart())
-              .putLong(operator.getUpperPart())
-              .put(payload, start, length)
-              .array());
-      start += length;
-    } while (start < payload.length);
-    return pieces;
+  /**
+   * Returns the pieces, which must be sent in order and with no other message between them. A
+   * channel limits the size of what it carries at once. Each piece is made only when it is asked
+   * for.
+   */
+  Iterator<byte[]> encode() {
+    Rope content = WITH_STATE.contains(kind) ? state : Rope.of(payload);
+    List<Rope> chunks = content.length() == 0 ? List.of(content) : content.chunks();
+    return IntStream.range(0, chunks.size())
+        .mapToObj(i -> piece(chunks.get(i), i == chunks.size() - 1))
+        .iterator();
   }
 
-  /** Joins the pieces that arrive from one sender. */
+  private byte[] piece(Rope chunk, boolean last) {
+    try {
+      return ByteBuffer.allocate(HEADER_BYTES + (int) chunk.length())
+          .put((byte) KINDS.indexOf(kind))
+          .put((byte) (last ? 1 : 0))
+          .putLong(number)
+          .putLong(operator.getLowerPart())
+          .putLong(operator.getUpperPart())
+          .put(chunk.toArray())
+          .array();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Joins the pieces that arrive from one sender. Large operator state goes to a file. */
   static final class Decoder {
-    private ByteArrayOutputStream payload = new ByteArrayOutputStream(0);
+    private final Supplier<Path> directory;
+    private @Nullable OutputStream content;
+
+    Decoder(Supplier<Path> directory) {
+      this.directory = directory;
+    }
 
     /** Takes a piece, and returns its message if it was the last piece. */
     Optional<Message> add(byte[] bytes, int offset, int length) {
@@ -131,13 +161,23 @@ record Message(Kind kind, long number, OperatorID operator, byte[] payload) {
       boolean last = piece.get() != 0;
       long number = piece.getLong();
       OperatorID operator = new OperatorID(piece.getLong(), piece.getLong());
-      payload.write(bytes, piece.position(), piece.remaining());
-      if (!last) {
-        return Optional.empty();
+      OutputStream into =
+          content != null
+              ? content
+              : WITH_STATE.contains(kind) ? new Spool(directory) : new ByteArrayOutputStream(0);
+      content = last ? null : into;
+      try {
+        into.write(bytes, piece.position(), piece.remaining());
+        if (!last) {
+          return Optional.empty();
+        }
+        return Optional.of(
+            into instanceof ByteArrayOutputStream payload
+                ? new Message(kind, number, operator, payload.toByteArray())
+                : withState(kind, number, ((Spool) into).toRope()));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
       }
-      Message whole = new Message(kind, number, operator, payload.toByteArray());
-      payload = new ByteArrayOutputStream(0);
-      return Optional.of(whole);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.cairn.flink.adapter.control;
 
+import io.cairn.flink.adapter.bytes.Rope;
 import io.cairn.flink.adapter.operatorstate.MovedOperatorState;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -22,10 +23,10 @@ final class Rejoins {
   private final int parallelism;
 
   /** The shares with which the vertex has started, until a checkpoint has replaced that state. */
-  private @Nullable List<byte[]> firstShares;
+  private @Nullable List<Rope> firstShares;
 
   private boolean started;
-  private final NavigableMap<Long, Map<Integer, byte[]>> offers = new TreeMap<>();
+  private final NavigableMap<Long, Map<Integer, Rope>> offers = new TreeMap<>();
   private long newestCompleted;
 
   /** The subtasks that have restarted and have no share yet. */
@@ -35,14 +36,13 @@ final class Rejoins {
   private final Map<Integer, Long> waiting = new TreeMap<>();
 
   /** The state with which a subtask opens again, and Cairn's id of its checkpoint or 0. */
-  @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-  record Share(int subtask, long checkpointId, byte[] bytes) {}
+  record Share(int subtask, long checkpointId, Rope bytes) {}
 
   Rejoins(int parallelism) {
     this.parallelism = parallelism;
   }
 
-  void started(List<byte[]> shares) {
+  void started(List<Rope> shares) {
     firstShares = shares;
     started = true;
   }
@@ -52,7 +52,7 @@ final class Rejoins {
     return started;
   }
 
-  void snapshotTaken(int subtask, long checkpointId, byte[] offer) {
+  void snapshotTaken(int subtask, long checkpointId, Rope offer) {
     if (checkpointId >= newestCompleted) {
       offers.computeIfAbsent(checkpointId, any -> new TreeMap<>()).put(subtask, offer);
     }
@@ -88,7 +88,7 @@ final class Rejoins {
   List<Share> due() throws IOException, FlinkException {
     List<Share> found = new ArrayList<>();
     for (Map.Entry<Integer, Long> one : waiting.entrySet()) {
-      List<byte[]> shares = sharesOf(one.getValue());
+      List<Rope> shares = sharesOf(one.getValue());
       if (!shares.isEmpty()) {
         found.add(new Share(one.getKey(), one.getValue(), shares.get(one.getKey())));
       }
@@ -100,11 +100,11 @@ final class Rejoins {
     return found;
   }
 
-  private List<byte[]> sharesOf(long checkpointId) throws IOException, FlinkException {
+  private List<Rope> sharesOf(long checkpointId) throws IOException, FlinkException {
     if (checkpointId == 0 && firstShares != null) {
       return firstShares;
     }
-    Map<Integer, byte[]> all = offers.getOrDefault(checkpointId, new TreeMap<>());
+    Map<Integer, Rope> all = offers.getOrDefault(checkpointId, new TreeMap<>());
     // A subtask's offer follows the events that the checkpoint counts as received.
     if (!absent.stream().allMatch(all::containsKey)) {
       throw new FlinkException(

@@ -2,6 +2,7 @@ package io.cairn.flink.adapter.control;
 
 import io.cairn.api.bare.BareContext;
 import io.cairn.api.bare.StoredJob;
+import io.cairn.flink.adapter.bytes.Rope;
 import io.cairn.flink.adapter.control.ControlState.Chain;
 import io.cairn.flink.adapter.operatorstate.SnapshotSlot;
 import io.cairn.flink.adapter.plan.ChainedOperator;
@@ -62,12 +63,14 @@ public final class StateClaims {
       return Optional.empty();
     }
     try (StoredJob.Task control = job.open(Plan.CONTROL_ID, 0)) {
-      List<byte[]> stored = SnapshotSlot.read(control);
-      return stored.isEmpty() || stored.get(0).length == 0
+      List<Rope> stored = SnapshotSlot.read(control);
+      return stored.isEmpty() || stored.get(0).length() == 0
           ? Optional.empty()
           : Optional.of(
               new StateClaims(
-                  plan, ControlState.decode(stored.get(0)).chains(), context.droppedStates()));
+                  plan,
+                  ControlState.decode(stored.get(0).toArray()).chains(),
+                  context.droppedStates()));
     }
   }
 

@@ -4,8 +4,10 @@ import io.cairn.api.bare.BareContext;
 import io.cairn.api.bare.BareOutput;
 import io.cairn.flink.adapter.plan.Vertex;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,7 +36,7 @@ final class SubtaskSender {
   private final Deque<Addressed> messages = new ArrayDeque<>();
 
   /** The unsent pieces of the first message. */
-  private final Deque<byte[]> pieces = new ArrayDeque<>();
+  private Iterator<byte[]> pieces = Collections.emptyIterator();
 
   private long bytesWhileBlocked;
   private long postedBytes;
@@ -81,7 +83,7 @@ final class SubtaskSender {
     Predicate<Addressed> old =
         one -> one.vertex().index() == vertex.index() && one.subtask() == subtask;
     if (!messages.isEmpty() && old.test(messages.element())) {
-      pieces.clear();
+      pieces = Collections.emptyIterator();
     }
     for (Addressed one : messages) {
       postedBytes -= old.test(one) && one.asReply() ? one.message().payload().length : 0;
@@ -114,14 +116,14 @@ final class SubtaskSender {
   }
 
   private void sendPiece(Addressed first) {
-    if (pieces.isEmpty()) {
-      pieces.addAll(first.message().encode());
+    if (!pieces.hasNext()) {
+      pieces = first.message().encode();
     }
-    byte[] piece = pieces.remove();
+    byte[] piece = pieces.next();
     BareOutput output = context.output(first.vertex().index());
     output.sendTo(first.subtask(), piece, 0, piece.length);
     bytesWhileBlocked += piece.length;
-    if (pieces.isEmpty()) {
+    if (!pieces.hasNext()) {
       messages.remove();
     }
     Addressed next = messages.peek();
@@ -140,7 +142,7 @@ final class SubtaskSender {
     return message -> {
       synchronized (this) {
         if (Objects.equals(attempt, attempts.get(key))) {
-          message.encode().forEach(piece -> output.reply(subtask, piece));
+          message.encode().forEachRemaining(piece -> output.reply(subtask, piece));
         }
       }
     };

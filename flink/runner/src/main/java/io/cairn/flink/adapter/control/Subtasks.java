@@ -1,7 +1,9 @@
 package io.cairn.flink.adapter.control;
 
+import io.cairn.flink.adapter.bytes.Rope;
 import io.cairn.flink.adapter.operatorstate.MovedOperatorState;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -9,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Records what the subtasks of one vertex have reported to the control task in this attempt. The
@@ -16,8 +19,9 @@ import java.util.TreeMap;
  */
 final class Subtasks {
   private final int parallelism;
+  private final Supplier<Path> scratch;
   private final List<Message.Decoder> decoders = new ArrayList<>();
-  private final SortedMap<Integer, byte[]> offers = new TreeMap<>();
+  private final SortedMap<Integer, Rope> offers = new TreeMap<>();
   private final BitSet ready = new BitSet();
   private final BitSet going = new BitSet();
   private final BitSet ended = new BitSet();
@@ -29,13 +33,14 @@ final class Subtasks {
   /** The newest checkpoint after which each subtask has had nothing left to do, or -1. */
   private final long[] finished;
 
-  Subtasks(int parallelism) {
+  Subtasks(int parallelism, Supplier<Path> scratch) {
+    this.scratch = scratch;
     this.parallelism = parallelism;
     snapshots = new long[parallelism];
     finished = new long[parallelism];
     Arrays.fill(finished, -1);
     for (int subtask = 0; subtask < parallelism; subtask++) {
-      decoders.add(new Message.Decoder());
+      decoders.add(new Message.Decoder(scratch));
     }
   }
 
@@ -48,12 +53,12 @@ final class Subtasks {
    * Takes the restored operator state that a subtask has sent for redistribution. Once all subtasks
    * have sent theirs, returns the state that is assigned to each subtask.
    */
-  Optional<List<byte[]>> offered(int subtask, byte[] state) throws IOException {
+  Optional<List<Rope>> offered(int subtask, Rope state) throws IOException {
     offers.put(subtask, state);
     if (offers.size() < parallelism) {
       return Optional.empty();
     }
-    List<byte[]> all = List.copyOf(offers.values());
+    List<Rope> all = List.copyOf(offers.values());
     offers.clear();
     return Optional.of(MovedOperatorState.shares(all));
   }
@@ -71,7 +76,7 @@ final class Subtasks {
 
   /** Forgets what a subtask has reported, because it restarts. */
   void replaced(int subtask) {
-    decoders.set(subtask, new Message.Decoder());
+    decoders.set(subtask, new Message.Decoder(scratch));
     offers.remove(subtask);
     List.of(ready, going, ended, closed).forEach(set -> set.clear(subtask));
     finished[subtask] = -1;

@@ -1,6 +1,7 @@
 package io.cairn.flink.adapter.export;
 
 import io.cairn.api.bare.StoredJob;
+import io.cairn.flink.adapter.bytes.Rope;
 import io.cairn.flink.adapter.control.ControlState;
 import io.cairn.flink.adapter.operatorstate.SnapshotSlot;
 import io.cairn.flink.adapter.operatorstate.StoredSubtask;
@@ -85,9 +86,9 @@ public final class SavepointExport {
   private static ControlState controlStateOf(StoredJob job) throws IOException {
     if (job.parallelism(Plan.CONTROL_ID) == 1) {
       try (StoredJob.Task task = job.open(Plan.CONTROL_ID, 0)) {
-        List<byte[]> stored = SnapshotSlot.read(task);
+        List<Rope> stored = SnapshotSlot.read(task);
         if (stored.size() == 1) {
-          return ControlState.decode(stored.get(0));
+          return ControlState.decode(stored.get(0).toArray());
         }
       }
     }
@@ -137,11 +138,11 @@ public final class SavepointExport {
       Set<OperatorID> withKeys = keyed.operators();
       Map<OperatorID, OperatorSubtaskState> states = new HashMap<>();
       for (ChainedOperator operator : chain.operators()) {
-        OperatorSubtaskState inMemory = subtask.stateOf(operator.id());
+        OperatorSubtaskState own = subtask.stateOf(operator.id());
         OperatorSubtaskState.Builder state =
             OperatorSubtaskState.builder()
-                .setManagedOperatorState(directory.write(inMemory.getManagedOperatorState()))
-                .setRawOperatorState(directory.write(inMemory.getRawOperatorState()));
+                .setManagedOperatorState(directory.write(own.getManagedOperatorState()))
+                .setRawOperatorState(directory.write(own.getRawOperatorState()));
         if (withKeys.contains(operator.id())) {
           state.setManagedKeyedState(directory.write(keyed.reader(operator.id())));
         }

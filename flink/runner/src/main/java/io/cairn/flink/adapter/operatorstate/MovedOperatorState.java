@@ -1,9 +1,9 @@
 package io.cairn.flink.adapter.operatorstate;
 
+import io.cairn.flink.adapter.bytes.Rope;
+import io.cairn.flink.adapter.bytes.Spool;
 import io.cairn.flink.adapter.operatorstate.SubtaskSnapshot.Part;
 import io.cairn.flink.adapter.operatorstate.SubtaskSnapshot.Phase;
-import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -33,8 +33,8 @@ public final class MovedOperatorState {
       this.newIds = newIds;
     }
 
-    /** Adds the state of one old subtask to the offer. */
-    public void add(StoredSubtask subtask) {
+    /** Adds the state of one old subtask to the offer. The spool gets a copy, which outlasts it. */
+    public void add(StoredSubtask subtask, Spool copy) throws IOException {
       List<Part> parts = new ArrayList<>();
       for (Part part : subtask.snapshot().parts()) {
         OperatorID id = newIds.get(part.operator());
@@ -44,7 +44,8 @@ public final class MovedOperatorState {
               new Part(id, part.raw(), subtask.isClosed() ? stream.withoutSplitState() : stream));
         }
       }
-      read.add(subtask.snapshot().with(parts));
+      SubtaskSnapshot.encode(List.of(subtask.snapshot().with(parts))).forEachChunk(copy::write);
+      read.addAll(SubtaskSnapshot.decode(copy.toRope()));
     }
   }
 
@@ -60,8 +61,8 @@ public final class MovedOperatorState {
   }
 
   /** Returns the whole offer of a subtask, given the one for its own chain. */
-  public byte[] offer(byte[] own) throws IOException {
-    List<byte[]> parts = new ArrayList<>(List.of(own));
+  public Rope offer(Rope own) throws IOException {
+    List<Rope> parts = new ArrayList<>(List.of(own));
     for (Source source : sources) {
       parts.add(SubtaskSnapshot.encode(source.read));
       source.read.clear();
@@ -70,27 +71,27 @@ public final class MovedOperatorState {
   }
 
   /** Returns the whole offer of a subtask that takes over nothing. */
-  public static byte[] offerOf(byte[] own) throws IOException {
+  public static Rope offerOf(Rope own) throws IOException {
     return join(List.of(own));
   }
 
   /** Returns the whole share of each subtask of a vertex, given the whole offer of each. */
-  public static List<byte[]> shares(List<byte[]> offers) throws IOException {
-    List<List<byte[]>> parts = new ArrayList<>();
-    for (byte[] offer : offers) {
+  public static List<Rope> shares(List<Rope> offers) throws IOException {
+    List<List<Rope>> parts = new ArrayList<>();
+    for (Rope offer : offers) {
       parts.add(split(offer));
     }
     for (int chain = 0; chain < parts.get(0).size(); chain++) {
       int index = chain;
-      List<byte[]> dealt =
+      List<Rope> dealt =
           OperatorStateExchange.shares(
               parts.stream().map(one -> one.get(index)).toList(), chain == 0);
       for (int subtask = 0; subtask < parts.size(); subtask++) {
         parts.get(subtask).set(chain, dealt.get(subtask));
       }
     }
-    List<byte[]> shares = new ArrayList<>();
-    for (List<byte[]> share : parts) {
+    List<Rope> shares = new ArrayList<>();
+    for (List<Rope> share : parts) {
       shares.add(join(share));
     }
     return shares;
@@ -104,8 +105,8 @@ public final class MovedOperatorState {
    * @throws IOException if the head had finished, but another operator had not
    */
   public @Nullable TaskStateSnapshot restore(
-      SubtaskOperatorState own, List<OperatorID> operators, byte[] share) throws IOException {
-    List<byte[]> parts = split(share);
+      SubtaskOperatorState own, List<OperatorID> operators, Rope share) throws IOException {
+    List<Rope> parts = split(share);
     TaskStateSnapshot kept = own.restore(parts.get(0));
     if (sources.isEmpty()) {
       return kept;
@@ -135,22 +136,21 @@ public final class MovedOperatorState {
     return headClosed ? TaskStateSnapshot.FINISHED_ON_RESTORE : all;
   }
 
-  private static byte[] join(List<byte[]> parts) throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    DataOutputStream out = new DataOutputStream(bytes);
-    for (byte[] part : parts) {
-      out.writeInt(part.length);
-      out.write(part);
+  private static Rope join(List<Rope> parts) {
+    List<Rope> pieces = new ArrayList<>();
+    for (Rope part : parts) {
+      pieces.add(Rope.of(ByteBuffer.allocate(Long.BYTES).putLong(part.length()).array()));
+      pieces.add(part);
     }
-    return bytes.toByteArray();
+    return Rope.join(pieces);
   }
 
-  private static List<byte[]> split(byte[] joined) {
-    List<byte[]> parts = new ArrayList<>();
-    for (ByteBuffer in = ByteBuffer.wrap(joined); in.hasRemaining(); ) {
-      byte[] part = new byte[in.getInt()];
-      in.get(part);
-      parts.add(part);
+  private static List<Rope> split(Rope joined) throws IOException {
+    List<Rope> parts = new ArrayList<>();
+    for (long end = 0; end < joined.length(); ) {
+      long start = end + Long.BYTES;
+      end = start + ByteBuffer.wrap(joined.slice(end, start).toArray()).getLong();
+      parts.add(joined.slice(start, end));
     }
     return parts;
   }

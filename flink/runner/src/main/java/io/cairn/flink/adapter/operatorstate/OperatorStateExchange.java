@@ -1,5 +1,6 @@
 package io.cairn.flink.adapter.operatorstate;
 
+import io.cairn.flink.adapter.bytes.Rope;
 import io.cairn.flink.adapter.operatorstate.SubtaskSnapshot.Part;
 import io.cairn.flink.adapter.operatorstate.SubtaskSnapshot.Phase;
 import java.io.IOException;
@@ -35,14 +36,14 @@ public final class OperatorStateExchange {
    * @param offers the {@link SubtaskOperatorState#offer} of each subtask, in the order of subtasks
    * @return the share of each subtask, in the same order
    */
-  public static List<byte[]> shares(List<byte[]> offers) throws IOException {
+  public static List<Rope> shares(List<Rope> offers) throws IOException {
     return shares(offers, true);
   }
 
   /** Divides the state of one old chain, of which the subtasks may have kept their own parts. */
-  static List<byte[]> shares(List<byte[]> offers, boolean keepOwn) throws IOException {
+  static List<Rope> shares(List<Rope> offers, boolean keepOwn) throws IOException {
     List<SubtaskSnapshot> old = new ArrayList<>();
-    for (byte[] offer : offers) {
+    for (Rope offer : offers) {
       old.addAll(SubtaskSnapshot.decode(offer));
     }
     int parallelism = offers.size();
@@ -57,14 +58,14 @@ public final class OperatorStateExchange {
       return Collections.nCopies(parallelism, share(0, parallelism, phase, union));
     }
     List<List<Part>> dealt = repartition(old, parallelism);
-    List<byte[]> shares = new ArrayList<>();
+    List<Rope> shares = new ArrayList<>();
     for (int i = 0; i < parallelism; i++) {
       shares.add(share(i, parallelism, phase, dealt.set(i, List.of())));
     }
     return shares;
   }
 
-  private static byte[] share(int subtask, int parallelism, Phase phase, List<Part> parts)
+  private static Rope share(int subtask, int parallelism, Phase phase, List<Part> parts)
       throws IOException {
     return SubtaskSnapshot.encode(List.of(new SubtaskSnapshot(subtask, parallelism, phase, parts)));
   }

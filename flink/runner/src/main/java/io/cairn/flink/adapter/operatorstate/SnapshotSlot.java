@@ -6,14 +6,13 @@ import io.cairn.api.Serializers;
 import io.cairn.api.TaskBlocks;
 import io.cairn.api.TaskContext;
 import io.cairn.api.bare.StoredJob;
-import java.io.ByteArrayOutputStream;
+import io.cairn.flink.adapter.bytes.Rope;
 import java.io.IOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +23,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A small array is an element of Cairn's operator state, which costs least. A large array is cut
  * into a numbered series of {@link TaskBlocks blocks}. Blocks do not count towards Cairn's size
- * limit for operator state. Blocks are written only when the array has changed, so a large
- * broadcast state is not uploaded with every checkpoint. Only the task's thread may use this class.
+ * limit for operator state. A large {@linkplain Rope#pieces piece} has blocks of its own, which are
+ * written only when they have changed. So a large broadcast state is not uploaded with every
+ * checkpoint, even if the state beside it changes. Only the task's thread may use this class.
  */
 public final class SnapshotSlot {
   private static final String SMALL = "flink-operator-state";
@@ -38,8 +38,6 @@ public final class SnapshotSlot {
    * can inherit 1,000 such arrays in a rescale.
    */
   static final int MAX_SMALL_BYTES = 16_000;
-
-  static final int BLOCK_BYTES = 1 << 20;
 
   private final OperatorState<byte[]> small;
   private final TaskBlocks large;
@@ -56,7 +54,9 @@ public final class SnapshotSlot {
   private final Map<String, Long> lastBlocks = new TreeMap<>();
 
   private long nextBlock;
-  private byte @Nullable [] digestOfBlocks;
+
+  /** The digests of the blocks that this task has put, which end before {@link #nextBlock}. */
+  private List<byte[]> digests = List.of();
 
   /** Declares the states of the slot in a task that is opening. A task can have one slot. */
   public SnapshotSlot(TaskContext task) {
@@ -71,17 +71,19 @@ public final class SnapshotSlot {
     return !mark.get().isEmpty();
   }
 
-  /** Returns the restored arrays. It must be called once, before the first {@link #put}. */
-  public List<byte[]> restored() {
-    List<byte[]> arrays = new ArrayList<>(small.get());
+  /** Returns the restored arrays, which can be read until the first {@link #put}. Call it once. */
+  public List<Rope> restored() {
+    List<Rope> arrays = new ArrayList<>(small.get().stream().map(Rope::of).toList());
     arrays.addAll(join(large, lastBlocks));
     lastBlocks.values().forEach(last -> nextBlock = Math.max(nextBlock, last + 1));
     return arrays;
   }
 
-  /** Returns the arrays in the snapshot of a task that does not run. */
-  public static List<byte[]> read(StoredJob.Task task) throws IOException {
-    List<byte[]> arrays = new ArrayList<>(task.operatorState(SMALL, Serializers.bytes()));
+  /** Returns the arrays in the snapshot of a task that does not run, and must stay open. */
+  public static List<Rope> read(StoredJob.Task task) throws IOException {
+    List<Rope> arrays =
+        new ArrayList<>(
+            task.operatorState(SMALL, Serializers.bytes()).stream().map(Rope::of).toList());
     arrays.addAll(join(task.blocks(LARGE, SCHEMA), new TreeMap<>()));
     return arrays;
   }
@@ -91,45 +93,94 @@ public final class SnapshotSlot {
     return task.operatorState(SMALL, Serializers.bytes()).stream().findFirst();
   }
 
-  /** Returns each series as one array, and notes the number of its last block. */
-  private static List<byte[]> join(TaskBlocks blocks, Map<String, Long> lastBlocks) {
-    List<byte[]> arrays = new ArrayList<>();
+  /** Returns a view of each series, and notes the number of its last block. */
+  private static List<Rope> join(TaskBlocks blocks, Map<String, Long> lastBlocks) {
+    List<Rope> arrays = new ArrayList<>();
     for (Map.Entry<String, Long> series : blocks.series().entrySet()) {
-      ByteArrayOutputStream array = new ByteArrayOutputStream();
+      Series reader = new Series(blocks, series.getKey());
+      List<Rope> pieces = new ArrayList<>();
       long number = series.getValue();
-      for (byte[] block; (block = blocks.get(series.getKey(), number)) != null; number++) {
-        array.writeBytes(block);
+      for (byte[] block; (block = reader.get(number)) != null; number++) {
+        long own = number;
+        pieces.add(
+            Rope.of(
+                (from, into, offset, length) ->
+                    System.arraycopy(
+                        Objects.requireNonNull(reader.get(own)), (int) from, into, offset, length),
+                block.length));
       }
       lastBlocks.put(series.getKey(), number - 1);
-      arrays.add(array.toByteArray());
+      arrays.add(Rope.join(pieces));
     }
     return arrays;
   }
 
-  /** Replaces all arrays that the task has stored or inherited with the given array. */
-  public void put(byte[] array) {
-    mark.set(List.of(true));
-    boolean isSmall = array.length <= MAX_SMALL_BYTES;
-    byte[] digest = isSmall ? null : digestOf(array);
-    small.set(isSmall ? List.of(array) : List.of());
-    if (digest != null && Arrays.equals(digest, digestOfBlocks)) {
-      return;
+  /** Keeps the last block that was read, because streams read less than a block at a time. */
+  private static final class Series {
+    private final TaskBlocks blocks;
+    private final String name;
+    private long number = -1;
+    private byte @Nullable [] block;
+
+    Series(TaskBlocks blocks, String name) {
+      this.blocks = blocks;
+      this.name = name;
     }
-    digestOfBlocks = digest;
-    lastBlocks.forEach(large::removeUpTo);
-    lastBlocks.clear();
-    for (int from = 0; !isSmall && from < array.length; from += BLOCK_BYTES) {
-      int to = Math.min(array.length, from + BLOCK_BYTES);
-      large.put(ownSeries, nextBlock, Arrays.copyOfRange(array, from, to));
-      lastBlocks.put(ownSeries, nextBlock++);
+
+    byte @Nullable [] get(long wanted) {
+      if (wanted != number) {
+        block = blocks.get(name, wanted);
+        number = wanted;
+      }
+      return block;
     }
   }
 
-  private static byte[] digestOf(byte[] array) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(array);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-256", e);
+  /** Replaces all arrays that the task has stored or inherited with the given array. */
+  public void put(Rope array) throws IOException {
+    mark.set(List.of(true));
+    boolean isSmall = array.length() <= MAX_SMALL_BYTES;
+    small.set(isSmall ? List.of(array.toArray()) : List.of());
+    List<Rope> blocks = isSmall ? List.of() : blocksOf(array);
+    List<byte[]> now = new ArrayList<>();
+    long keptBytes = 0;
+    for (int i = 0; i < blocks.size(); i++) {
+      now.add(blocks.get(i).digest());
+      keptBytes +=
+          i < digests.size() && Arrays.equals(now.get(i), digests.get(i))
+              ? blocks.get(i).length()
+              : 0;
     }
+    // Removed blocks free their files at once, whereas replaced ones wait for a compaction.
+    if (2 * keptBytes < array.length() || blocks.size() != digests.size()) {
+      lastBlocks.forEach(large::removeUpTo);
+      lastBlocks.clear();
+      digests = List.of();
+      nextBlock += blocks.size();
+    }
+    for (int i = 0; i < blocks.size(); i++) {
+      if (digests.isEmpty() || !Arrays.equals(now.get(i), digests.get(i))) {
+        large.put(ownSeries, nextBlock - blocks.size() + i, blocks.get(i).toArray());
+        lastBlocks.put(ownSeries, nextBlock - 1);
+      }
+    }
+    digests = now;
+  }
+
+  /** A change in the length of one piece shifts no block of another large piece. */
+  private static List<Rope> blocksOf(Rope array) {
+    List<Rope> blocks = new ArrayList<>();
+    List<Rope> between = new ArrayList<>();
+    for (Rope piece : array.pieces()) {
+      if (piece.length() <= MAX_SMALL_BYTES) {
+        between.add(piece);
+      } else {
+        blocks.addAll(Rope.join(between).chunks());
+        between.clear();
+        blocks.addAll(piece.chunks());
+      }
+    }
+    blocks.addAll(Rope.join(between).chunks());
+    return blocks;
   }
 }

@@ -1,22 +1,25 @@
 package io.cairn.flink.adapter.operatorstate;
 
-import java.io.ByteArrayOutputStream;
+import io.cairn.flink.adapter.bytes.Rope;
 import java.io.DataInput;
-import java.io.DataOutput;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.UUID;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.apache.flink.core.fs.FSDataInputStream;
+import org.apache.flink.core.memory.DataOutputSerializer;
 import org.apache.flink.runtime.state.OperatorStateHandle;
 import org.apache.flink.runtime.state.OperatorStateHandle.Mode;
 import org.apache.flink.runtime.state.OperatorStateHandle.StateMetaInfo;
 import org.apache.flink.runtime.state.OperatorStreamStateHandle;
-import org.apache.flink.runtime.state.memory.ByteStreamStateHandle;
 
 /**
  * One stream of operator state as Flink has written it, with the offsets of all its elements. The
@@ -30,19 +33,21 @@ final class StateStream {
       List.of(Mode.SPLIT_DISTRIBUTE, Mode.UNION, Mode.BROADCAST);
 
   private final SortedMap<String, StateMetaInfo> states;
-  private final byte[] bytes;
+  private final Rope bytes;
 
-  private StateStream(SortedMap<String, StateMetaInfo> states, byte[] bytes) {
+  private StateStream(SortedMap<String, StateMetaInfo> states, Rope bytes) {
     this.states = states;
     this.bytes = bytes;
   }
 
   /** Reads the stream of a handle that a snapshot has returned. */
   static StateStream of(OperatorStateHandle handle) throws IOException {
-    byte[] bytes = handle.getDelegateStateHandle().asBytesIfInMemory().orElse(null);
-    if (bytes == null) {
+    Rope bytes;
+    if (handle.getDelegateStateHandle() instanceof RopeHandle own) {
+      bytes = own.bytes();
+    } else {
       try (InputStream in = handle.openInputStream()) {
-        bytes = in.readAllBytes();
+        bytes = Rope.of(in.readAllBytes());
       }
     }
     return new StateStream(new TreeMap<>(handle.getStateNameToPartitionOffsets()), bytes);
@@ -50,14 +55,11 @@ final class StateStream {
 
   /** Returns a handle from which Flink restores all elements of this stream. */
   OperatorStateHandle toHandle() {
-    // The name must be unique, because Flink treats streams with equal names as one stream.
-    String name = UUID.randomUUID().toString();
-    return new OperatorStreamStateHandle(
-        new TreeMap<>(states), new ByteStreamStateHandle(name, bytes));
+    return new OperatorStreamStateHandle(new TreeMap<>(states), new RopeHandle(bytes));
   }
 
-  int size() {
-    return bytes.length;
+  Rope bytes() {
+    return bytes;
   }
 
   /** Returns the names of the states that have elements. */
@@ -89,27 +91,36 @@ final class StateStream {
   /** Returns a stream with the header of this one, and with the elements at the given offsets. */
   StateStream select(Map<String, StateMetaInfo> wanted) {
     long[] bounds = bounds();
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    out.write(bytes, 0, (int) bounds[0]);
+    // Adjacent elements form one run, which begins with the header.
+    List<Rope> runs = new ArrayList<>();
+    long runStart = 0;
+    long runEnd = bounds[0];
+    long length = bounds[0];
     SortedMap<String, StateMetaInfo> moved = new TreeMap<>();
     for (Map.Entry<String, StateMetaInfo> state : new TreeMap<>(wanted).entrySet()) {
       long[] offsets = state.getValue().getOffsets().clone();
       for (int i = 0; i < offsets.length; i++) {
-        int start = (int) offsets[i];
+        long start = offsets[i];
         int next = Math.min(Arrays.binarySearch(bounds, start) + 1, bounds.length - 1);
-        offsets[i] = out.size();
-        out.write(bytes, start, (int) bounds[next] - start);
+        if (start != runEnd) {
+          runs.add(bytes.slice(runStart, runEnd));
+          runStart = start;
+        }
+        runEnd = bounds[next];
+        offsets[i] = length;
+        length += runEnd - start;
       }
       moved.put(state.getKey(), new StateMetaInfo(offsets, state.getValue().getDistributionMode()));
     }
-    return new StateStream(moved, out.toByteArray());
+    runs.add(bytes.slice(runStart, runEnd));
+    return new StateStream(moved, Rope.join(runs));
   }
 
   /** Returns the distinct offsets of all elements and the end of the stream, in ascending order. */
   private long[] bounds() {
     return LongStream.concat(
             states.values().stream().flatMapToLong(state -> Arrays.stream(state.getOffsets())),
-            LongStream.of(bytes.length))
+            LongStream.of(bytes.length()))
         .sorted()
         .distinct()
         .toArray();
@@ -119,21 +130,35 @@ final class StateStream {
     return state.getDistributionMode() == Mode.UNION;
   }
 
-  void write(DataOutput out) throws IOException {
+  /** Returns the stored form, in which each state begins a new piece. */
+  Rope encode() throws IOException {
+    DataOutputSerializer out = new DataOutputSerializer(64);
+    SortedSet<Long> cuts = new TreeSet<>(List.of(bytes.length()));
     out.writeInt(states.size());
     for (Map.Entry<String, StateMetaInfo> state : states.entrySet()) {
       out.writeUTF(state.getKey());
       out.writeByte(MODES.indexOf(state.getValue().getDistributionMode()));
       out.writeInt(state.getValue().getOffsets().length);
+      Arrays.stream(state.getValue().getOffsets()).min().ifPresent(cuts::add);
       for (long offset : state.getValue().getOffsets()) {
         out.writeInt(Math.toIntExact(offset));
       }
     }
-    out.writeInt(bytes.length);
-    out.write(bytes);
+    out.writeInt(Math.toIntExact(bytes.length()));
+    List<Rope> pieces = new ArrayList<>(List.of(Rope.of(out.getCopyOfBuffer())));
+    long from = 0;
+    for (long cut : cuts) {
+      pieces.add(bytes.slice(from, cut));
+      from = cut;
+    }
+    return Rope.join(pieces);
   }
 
-  static StateStream read(DataInput in) throws IOException {
+  /**
+   * Reads the stream at the position of an input of this rope, and moves that position behind it.
+   */
+  static StateStream read(Rope all, FSDataInputStream input) throws IOException {
+    DataInput in = new DataInputStream(input);
     SortedMap<String, StateMetaInfo> states = new TreeMap<>();
     for (int left = in.readInt(); left > 0; left--) {
       String name = in.readUTF();
@@ -144,8 +169,9 @@ final class StateStream {
       }
       states.put(name, new StateMetaInfo(offsets, mode));
     }
-    byte[] bytes = new byte[in.readInt()];
-    in.readFully(bytes);
-    return new StateStream(states, bytes);
+    int length = in.readInt();
+    long start = input.getPos();
+    input.seek(start + length);
+    return new StateStream(states, all.slice(start, start + length));
   }
 }

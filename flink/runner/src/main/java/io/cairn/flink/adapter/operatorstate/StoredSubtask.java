@@ -1,6 +1,7 @@
 package io.cairn.flink.adapter.operatorstate;
 
 import io.cairn.api.bare.StoredJob;
+import io.cairn.flink.adapter.bytes.Rope;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -15,9 +16,9 @@ public final class StoredSubtask {
     this.snapshot = snapshot;
   }
 
-  /** Reads what {@link SubtaskOperatorState} has saved in a task. */
+  /** Reads what {@link SubtaskOperatorState} has saved in a task, which must stay open. */
   public static StoredSubtask read(StoredJob.Task task) throws IOException {
-    List<byte[]> stored = SnapshotSlot.read(task);
+    List<Rope> stored = SnapshotSlot.read(task);
     if (stored.size() != 1) {
       throw new IOException("a task has " + stored.size() + " snapshots of Flink's operators");
     }
@@ -29,7 +30,9 @@ public final class StoredSubtask {
     Optional<byte[]> stored = SnapshotSlot.readSmall(task);
     return stored.isEmpty()
         ? Optional.empty()
-        : SubtaskSnapshot.decode(stored.get()).stream().findFirst().map(StoredSubtask::new);
+        : SubtaskSnapshot.decode(Rope.of(stored.get())).stream()
+            .findFirst()
+            .map(StoredSubtask::new);
   }
 
   /** Returns whether an operator has written operator state that a restore would give it. */
@@ -52,7 +55,7 @@ public final class StoredSubtask {
     return snapshot.phase() == SubtaskSnapshot.Phase.CLOSED;
   }
 
-  /** Returns the managed and raw operator state that an operator has written, in memory. */
+  /** Returns the managed and raw operator state that an operator has written. */
   public OperatorSubtaskState stateOf(OperatorID operator) {
     return snapshot.stateOf(operator);
   }

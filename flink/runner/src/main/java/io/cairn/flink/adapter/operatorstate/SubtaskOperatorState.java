@@ -1,6 +1,7 @@
 package io.cairn.flink.adapter.operatorstate;
 
 import io.cairn.api.TaskContext;
+import io.cairn.flink.adapter.bytes.Rope;
 import io.cairn.flink.adapter.operatorstate.SubtaskSnapshot.Part;
 import io.cairn.flink.adapter.operatorstate.SubtaskSnapshot.Phase;
 import java.io.IOException;
@@ -46,6 +47,9 @@ public final class SubtaskOperatorState {
   /** The union state and the phase in the newest snapshot. */
   private List<SubtaskSnapshot> newestUnion = List.of();
 
+  /** The bytes of the newest snapshot, or the share before the first one. They may be in files. */
+  private Rope newestBytes = Rope.join(List.of());
+
   /** Decides about the state that a task has restored for one operator. */
   public interface Claims {
     /**
@@ -66,7 +70,7 @@ public final class SubtaskOperatorState {
     slot = new SnapshotSlot(task);
     hasCheckpoint = slot.isRestored();
     inherited = new ArrayList<>();
-    for (byte[] stored : slot.restored()) {
+    for (Rope stored : slot.restored()) {
       inherited.addAll(SubtaskSnapshot.decode(stored));
     }
   }
@@ -111,7 +115,7 @@ public final class SubtaskOperatorState {
    * Returns the state that other subtasks may need. That is the union state, or all state if the
    * parallelism has changed. The result may be larger than one message of a channel.
    */
-  public byte[] offer() throws IOException {
+  public Rope offer() throws IOException {
     SubtaskSnapshot own = own();
     if (own == null) {
       return SubtaskSnapshot.encode(inherited);
@@ -120,7 +124,7 @@ public final class SubtaskOperatorState {
   }
 
   /** Returns what the subtask would {@link #offer} after it has restored its newest snapshot. */
-  public byte[] nextOffer() throws IOException {
+  public Rope nextOffer() throws IOException {
     return SubtaskSnapshot.encode(newestUnion);
   }
 
@@ -152,8 +156,9 @@ public final class SubtaskOperatorState {
    * @return null if the vertex starts without a checkpoint, and {@link
    *     TaskStateSnapshot#FINISHED_ON_RESTORE} if all its subtasks were {@link #closed}
    */
-  public @Nullable TaskStateSnapshot restore(byte[] share) throws IOException {
+  public @Nullable TaskStateSnapshot restore(Rope share) throws IOException {
     List<SubtaskSnapshot> received = SubtaskSnapshot.decode(share);
+    newestBytes = share;
     SubtaskSnapshot own = own();
     inherited = List.of();
     if (received.isEmpty()) {
@@ -207,6 +212,8 @@ public final class SubtaskOperatorState {
       }
     }
     List<Part> parts = SubtaskSnapshot.partsOf(snapshot);
+    newestBytes.deleteFiles();
+    newestBytes = Rope.join(parts.stream().map(part -> part.stream().bytes()).toList());
     if (snapshot.isTaskFinished()) {
       finalParts = parts;
       put(snapshot.isTaskDeployedAsFinished() ? Phase.CLOSED : Phase.FINISHED, parts);

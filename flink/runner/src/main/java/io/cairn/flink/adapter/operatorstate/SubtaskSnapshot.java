@@ -1,14 +1,14 @@
 package io.cairn.flink.adapter.operatorstate;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
+import io.cairn.flink.adapter.bytes.Rope;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import org.apache.flink.core.fs.FSDataInputStream;
+import org.apache.flink.core.memory.DataOutputSerializer;
 import org.apache.flink.runtime.checkpoint.OperatorSubtaskState;
 import org.apache.flink.runtime.checkpoint.StateObjectCollection;
 import org.apache.flink.runtime.checkpoint.TaskStateSnapshot;
@@ -36,7 +36,7 @@ record SubtaskSnapshot(int subtask, int parallelism, Phase phase, List<Part> par
   /** The position of a phase in this list is its stored code. */
   private static final List<Phase> PHASES = List.of(Phase.RUNNING, Phase.FINISHED, Phase.CLOSED);
 
-  /** The largest size of the streams together, 1 GiB. They are encoded into one array. */
+  /** The largest size of the streams together, 1 GiB. Their offsets are stored in four bytes. */
   static final long MAX_BYTES = 1L << 30;
 
   /** How far a subtask is on the way to its end. The phases are in their order in time. */
@@ -104,10 +104,10 @@ record SubtaskSnapshot(int subtask, int parallelism, Phase phase, List<Part> par
     return handles;
   }
 
-  static byte[] encode(List<SubtaskSnapshot> snapshots) throws IOException {
+  static Rope encode(List<SubtaskSnapshot> snapshots) throws IOException {
     checkSize(snapshots);
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    DataOutputStream out = new DataOutputStream(bytes);
+    List<Rope> pieces = new ArrayList<>();
+    DataOutputSerializer out = new DataOutputSerializer(64);
     out.writeByte(VERSION);
     out.writeInt(snapshots.size());
     for (SubtaskSnapshot snapshot : snapshots) {
@@ -119,17 +119,20 @@ record SubtaskSnapshot(int subtask, int parallelism, Phase phase, List<Part> par
         out.writeLong(part.operator().getLowerPart());
         out.writeLong(part.operator().getUpperPart());
         out.writeBoolean(part.raw());
-        part.stream().write(out);
+        pieces.add(Rope.of(out.getCopyOfBuffer()));
+        out.clear();
+        pieces.add(part.stream().encode());
       }
     }
-    return bytes.toByteArray();
+    pieces.add(Rope.of(out.getCopyOfBuffer()));
+    return Rope.join(pieces);
   }
 
   private static void checkSize(List<SubtaskSnapshot> snapshots) throws IOException {
     long size =
         snapshots.stream()
             .flatMap(snapshot -> snapshot.parts.stream())
-            .mapToLong(part -> part.stream().size())
+            .mapToLong(part -> part.stream().bytes().length())
             .sum();
     if (size > MAX_BYTES) {
       throw new IOException(
@@ -139,8 +142,9 @@ record SubtaskSnapshot(int subtask, int parallelism, Phase phase, List<Part> par
     }
   }
 
-  static List<SubtaskSnapshot> decode(byte[] bytes) throws IOException {
-    DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
+  static List<SubtaskSnapshot> decode(Rope bytes) throws IOException {
+    FSDataInputStream input = bytes.open();
+    DataInputStream in = new DataInputStream(input);
     int version = in.readUnsignedByte();
     if (version != VERSION) {
       throw new IOException(
@@ -156,7 +160,7 @@ record SubtaskSnapshot(int subtask, int parallelism, Phase phase, List<Part> par
       List<Part> parts = new ArrayList<>();
       for (int partsLeft = in.readInt(); partsLeft > 0; partsLeft--) {
         OperatorID operator = new OperatorID(in.readLong(), in.readLong());
-        parts.add(new Part(operator, in.readBoolean(), StateStream.read(in)));
+        parts.add(new Part(operator, in.readBoolean(), StateStream.read(bytes, input)));
       }
       snapshots.add(new SubtaskSnapshot(subtask, parallelism, phase, parts));
     }

@@ -1,5 +1,6 @@
 package io.cairn.flink.adapter.savepoint;
 
+import io.cairn.flink.adapter.bytes.Rope;
 import io.cairn.flink.adapter.state.KeyedStateWriter;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -26,7 +27,7 @@ import org.apache.flink.runtime.state.metainfo.StateMetaInfoSnapshot.CommonSeria
 
 /**
  * Imports the file that one subtask of Flink's heap backend writes for a checkpoint or a native
- * savepoint. It holds one value, one list or one entry of a map in memory at a time.
+ * savepoint. It holds one value, one entry of a map or a part of one list in memory at a time.
  *
  * <pre>
  * file  = header as in a canonical savepoint, group...
@@ -159,14 +160,19 @@ final class HeapStateFile {
   private void copyList(ListSerializer<?> list, KeyedStateWriter.Entries table) throws IOException {
     int count = in.readCount();
     DataOutputSerializer elements = new DataOutputSerializer(USUAL_BYTES);
-    for (int i = 0; i < count; i++) {
-      if (i > 0) {
-        elements.write(LIST_DELIMITER);
+    for (int copied = 0; copied < count; elements.clear()) {
+      boolean isFirst = copied == 0;
+      while (copied < count && elements.length() < Rope.CHUNK_BYTES) {
+        if (copied++ > 0) {
+          elements.write(LIST_DELIMITER);
+        }
+        elements.write(in.bytesOf(list.getElementSerializer()));
       }
-      elements.write(in.bytesOf(list.getElementSerializer()));
-    }
-    if (count > 0) {
-      table.add(key.getCopyOfBuffer(), elements.getCopyOfBuffer());
+      if (isFirst) {
+        table.add(key.getCopyOfBuffer(), elements.getCopyOfBuffer());
+      } else {
+        table.extend(elements.getCopyOfBuffer());
+      }
     }
   }
 

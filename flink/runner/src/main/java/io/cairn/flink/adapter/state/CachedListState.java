@@ -1,20 +1,27 @@
 package io.cairn.flink.adapter.state;
 
 import io.cairn.api.bare.ByteRange;
+import io.cairn.flink.adapter.bytes.Rope;
+import io.cairn.flink.adapter.bytes.Spool;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.RandomAccess;
 import org.apache.flink.api.common.typeutils.TypeSerializer;
 import org.apache.flink.api.common.typeutils.base.ListSerializer;
+import org.apache.flink.core.memory.DataInputViewStreamWrapper;
 import org.apache.flink.runtime.state.internal.InternalListState;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Implements list state with the behaviour of Flink's heap backend. Adding to a list never reads
  * it. A list that has only grown is written by appending to its row.
+ *
+ * <p>The bytes of a long list pass through a file, so the heap never holds them beside its objects.
  */
 final class CachedListState<K, N, E>
     extends CachedState<K, N, List<E>, CachedListState<K, N, E>.Elements>
@@ -47,12 +54,29 @@ final class CachedListState<K, N, E>
     /** The row's value as of the last read or write of the whole list, or null if it is unknown. */
     private byte @Nullable [] stored;
 
+    /** Takes the place of {@link #stored} for a long list. */
+    private @Nullable Fingerprint storedLong;
+
+    /** How many elements have been serialized, from the first one on. */
+    private int serialized;
+
+    /** Serializes the first elements, which are all of them unless the list is long. */
     @Override
     void serialize() throws IOException {
-      for (E element : list) {
+      serialized = 0;
+      serializeNext();
+    }
+
+    private void serializeNext() throws IOException {
+      while (serialized < list.size() && out.length() < Rope.CHUNK_BYTES) {
         out.write(RowListState.DELIMITER);
-        elements.serialize(element, out);
+        elements.serialize(list.get(serialized++), out);
       }
+    }
+
+    @Override
+    long sizeOf(int writtenBytes) {
+      return (long) writtenBytes * list.size() / Math.max(1, serialized);
     }
 
     @Override
@@ -62,17 +86,58 @@ final class CachedListState<K, N, E>
       }
       out.clear();
       serialize();
-      if (isWhole) {
+      if (!isWhole) {
+        appendAdded();
+      } else if (serialized < list.size()) {
+        writeLong();
+      } else {
         writeWhole();
-      } else if (!list.isEmpty()) {
+      }
+    }
+
+    private void appendAdded() throws IOException {
+      while (out.length() > 0) {
+        appendOutput(row(view));
+        out.clear();
+        serializeNext();
+      }
+      if (!list.isEmpty()) {
         list = new ArrayList<>();
         setSize(0);
-        appendOutput(row(view));
       }
+    }
+
+    private void writeLong() throws IOException {
+      Spool spool = new Spool(cache.scratch);
+      while (out.length() > 0) {
+        spool.write(out.getSharedBuffer(), 0, out.length());
+        out.clear();
+        serializeNext();
+      }
+      Rope now = spool.toRope();
+      Fingerprint before = storedLong;
+      stored = null;
+      storedLong = Fingerprint.of(now);
+      ofLists.known(this, now.length());
+      if (!storedLong.equals(before)) {
+        boolean hasGrown =
+            before != null
+                && !hasTtl()
+                && before.length() < now.length()
+                && before.equals(Fingerprint.of(now.slice(0, before.length())));
+        if (!hasGrown) {
+          rows.delete(row(view));
+        }
+        now.slice(before != null && hasGrown ? before.length() : 0, now.length())
+            .forEachChunk(chunk -> rows.append(row(view), chunk, 0, chunk.length));
+        written();
+      }
+      now.deleteFiles();
     }
 
     private void writeWhole() throws IOException {
       byte[] before = stored;
+      storedLong = null;
       ofLists.known(this, out.length());
       if (isOutput(before)) {
         return;
@@ -101,7 +166,7 @@ final class CachedListState<K, N, E>
     void setSize(long serializedBytes) {
       size = Math.max(0, serializedBytes);
       long objects = Math.max(ofElements.heapBytes(list.size(), size), ofLists.heapBytes(1, size));
-      cache.resize(this, objects + copyBytes(stored, size));
+      cache.resize(this, objects + (storedLong == null ? copyBytes(stored, size) : 0));
       if (isPending()) {
         setPending();
       }
@@ -113,19 +178,47 @@ final class CachedListState<K, N, E>
 
     private void load() throws IOException {
       ByteRange row = rows.get(row(view));
-      byte[] bytes = row == null ? NOTHING : row.toByteArray();
-      stored = bytes;
-      if (bytes.length > 0) {
-        List<E> added = list;
-        try {
-          list = RowListState.read(input(bytes, 0, bytes.length), elements);
-        } catch (IOException | RuntimeException e) {
-          throw unreadable(e);
-        }
+      int length = row == null ? 0 : row.length();
+      List<E> added = list;
+      if (row != null && length > Rope.CHUNK_BYTES) {
+        list = readLong(spooled(row));
         list.addAll(added);
+      } else {
+        byte[] bytes = row == null ? NOTHING : row.toByteArray();
+        stored = bytes;
+        if (length > 0) {
+          try {
+            list = RowListState.read(input(bytes, 0, length), elements);
+          } catch (IOException | RuntimeException e) {
+            throw unreadable(e);
+          }
+          list.addAll(added);
+        }
       }
       isWhole = true;
-      ofLists.known(this, size + bytes.length);
+      ofLists.known(this, size + length);
+    }
+
+    /** Moves a row's value to a file, and empties the view that would keep it in the heap. */
+    private Rope spooled(ByteRange row) throws IOException {
+      Spool spool = new Spool(cache.scratch);
+      spool.write(row.array(), row.offset(), row.length());
+      var unused = row.set(NOTHING, 0, 0);
+      return spool.toRope();
+    }
+
+    private List<E> readLong(Rope bytes) throws IOException {
+      storedLong = Fingerprint.of(bytes);
+      List<E> read = new ArrayList<>();
+      try (var in = new DataInputViewStreamWrapper(bytes.open())) {
+        while (in.read() >= 0) {
+          read.add(elements.deserialize(in));
+        }
+      } catch (IOException | RuntimeException e) {
+        throw unreadable(e);
+      }
+      bytes.deleteFiles();
+      return read;
     }
 
     /** Keeps only the row of a long list that nobody reads. */
@@ -134,6 +227,13 @@ final class CachedListState<K, N, E>
         ofLists.forget(this);
         cache.evict(this);
       }
+    }
+  }
+
+  /** Stands for the bytes of a long list. */
+  private record Fingerprint(long length, ByteBuffer digest) {
+    static Fingerprint of(Rope bytes) throws IOException {
+      return new Fingerprint(bytes.length(), ByteBuffer.wrap(bytes.digest()));
     }
   }
 
@@ -221,7 +321,7 @@ final class CachedListState<K, N, E>
       Objects.requireNonNull(element, "a list state cannot hold null");
     }
     Elements entry = entry();
-    entry.list = list;
+    entry.list = list instanceof RandomAccess ? list : new ArrayList<>(list);
     entry.isWhole = true;
     entry.setPending();
     entry.setSize(entry.size); // The number of elements counts too.

@@ -2,11 +2,13 @@ package io.cairn.flink.adapter.state;
 
 import io.cairn.api.bare.RowStore;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.flink.configuration.CheckpointingOptions;
@@ -36,6 +38,7 @@ public final class KeyedBackends {
 
   private final Set<OperatorID> ofSql = new HashSet<>();
   private final RowStore store;
+  private final Supplier<Path> scratch;
   private final PendingLimit pendingLimit;
   private final ReadableConfig settings;
   private final Map<OperatorID, RowKeyedBackend<?>> backends = new LinkedHashMap<>();
@@ -44,8 +47,10 @@ public final class KeyedBackends {
    * Creates an instance.
    *
    * @param settings the job's settings, which may enable metrics of the states' latencies and sizes
+   * @param scratch the task's directory for temporary files
    */
-  public KeyedBackends(RowStore store, ReadableConfig settings) {
+  public KeyedBackends(RowStore store, ReadableConfig settings, Supplier<Path> scratch) {
+    this.scratch = scratch;
     this.store = store;
     this.settings = settings;
     this.pendingLimit =
@@ -93,7 +98,7 @@ public final class KeyedBackends {
             && !settings.get(ADDED_CHECKPOINTS);
     ObjectCache cache =
         settings.getOptional(OBJECTS).orElse(!catalog.expectsCopies())
-            ? new ObjectCache(store.newHeapShare(), wantsCheckpoints)
+            ? new ObjectCache(store.newHeapShare(), wantsCheckpoints, scratch)
             : null;
     SerializerUpgrade upgrade =
         new SerializerUpgrade(

@@ -2,7 +2,9 @@ package io.cairn.flink.adapter.state;
 
 import io.cairn.api.bare.RowKey;
 import io.cairn.api.bare.Rows;
+import io.cairn.flink.adapter.bytes.Rope;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import org.apache.flink.api.common.typeutils.TypeSerializer;
 import org.apache.flink.core.memory.DataInputDeserializer;
@@ -87,10 +89,20 @@ public final class KeyedStateWriter {
             case MAP -> mapPrefixLength(key);
             case QUEUE -> 0;
           };
-      byte[] stored =
-          format.layout() == StateFormat.Layout.LIST ? RowListState.fromCanonical(value) : value;
       row.set(catalog.storedGroup(group), key, groupBytes, prefixLength, length);
+      if (format.layout() != StateFormat.Layout.LIST) {
+        rows.put(row, value, 0, value.length);
+        return;
+      }
+      int first = Math.min(value.length, Rope.CHUNK_BYTES);
+      byte[] stored = RowListState.fromCanonical(Arrays.copyOf(value, first));
       rows.put(row, stored, 0, stored.length);
+      Rope.of(value).slice(first, value.length).forEachChunk(this::extend);
+    }
+
+    /** Appends bytes to the list that was added last. */
+    public void extend(byte[] more) {
+      rows.append(row, more, 0, more.length);
     }
 
     /** Finds where the map key begins, which takes deserializing the key and the namespace. */

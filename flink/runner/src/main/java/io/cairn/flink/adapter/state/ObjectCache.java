@@ -3,10 +3,12 @@ package io.cairn.flink.adapter.state;
 import io.cairn.api.bare.HeapShare;
 import io.cairn.api.bare.RowKey;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.apache.flink.util.function.ThrowingRunnable;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,9 @@ final class ObjectCache {
 
   /** Whether the job enables checkpoints, from which it must be able to read all objects. */
   final boolean isCheckpointed;
+
+  /** The directory through which long lists pass. */
+  final Supplier<Path> scratch;
 
   private final HeapShare share;
   private final EntryIndex index = new EntryIndex();
@@ -100,7 +105,8 @@ final class ObjectCache {
     }
   }
 
-  ObjectCache(HeapShare share, boolean isCheckpointed) {
+  ObjectCache(HeapShare share, boolean isCheckpointed, Supplier<Path> scratch) {
+    this.scratch = scratch;
     this.share = share;
     this.isCheckpointed = isCheckpointed;
   }

@@ -56,6 +56,11 @@ final class RowConversion {
 
   /** Converts a row. The result is valid until the next call. */
   void convert(RowKey row, ByteRange stored) throws StateMigrationException {
+    convert(row, stored, Integer.MAX_VALUE);
+  }
+
+  /** Converts a row, but stops in a list after about this many bytes. See {@link #convertMore}. */
+  void convert(RowKey row, ByteRange stored, int listBytes) throws StateMigrationException {
     key.set(row.keyGroup(), row.array(), row.offset(), row.prefixLength(), row.length());
     try {
       moved =
@@ -66,12 +71,7 @@ final class RowConversion {
       in.setBuffer(stored.array(), stored.offset(), stored.length());
       switch (layout) {
         case VALUE -> convertElement();
-        case LIST -> {
-          while (in.available() > 0) {
-            out.write(in.readByte());
-            convertElement();
-          }
-        }
+        case LIST -> convertElements(listBytes);
         case MAP -> {
           boolean isNull = in.readBoolean();
           out.writeBoolean(isNull);
@@ -86,10 +86,36 @@ final class RowConversion {
         }
       }
     } catch (IOException | RuntimeException e) {
-      throw new StateMigrationException(
-          "cannot migrate state '" + state + "' to its new serializer: " + e, e);
+      throw failed(e);
     }
     value.set(out.getSharedBuffer(), 0, layout == StateFormat.Layout.QUEUE ? 0 : out.length());
+  }
+
+  /** Makes the next part of the last list the {@link #value}. Returns false if there is none. */
+  boolean convertMore(int listBytes) throws StateMigrationException {
+    if (layout != StateFormat.Layout.LIST || in.available() == 0) {
+      return false;
+    }
+    try {
+      out.clear();
+      convertElements(listBytes);
+    } catch (IOException | RuntimeException e) {
+      throw failed(e);
+    }
+    value.set(out.getSharedBuffer(), 0, out.length());
+    return true;
+  }
+
+  private void convertElements(int listBytes) throws IOException {
+    while (in.available() > 0 && out.length() < listBytes) {
+      out.write(in.readByte());
+      convertElement();
+    }
+  }
+
+  private StateMigrationException failed(Exception cause) {
+    return new StateMigrationException(
+        "cannot migrate state '" + state + "' to its new serializer: " + cause, cause);
   }
 
   /** Returns whether the last row has got another key. */

@@ -4,6 +4,7 @@ import io.cairn.api.bare.ByteRange;
 import io.cairn.api.bare.RowCursor;
 import io.cairn.api.bare.RowKey;
 import io.cairn.api.bare.Rows;
+import io.cairn.flink.adapter.bytes.Rope;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -179,13 +180,17 @@ final class SerializerUpgrade {
     Rows scratch = null;
     RowCursor cursor = catalog.cursor(state, part.range(), BATCH_ROWS);
     while (cursor.next()) {
-      conversion.convert(cursor.key(), cursor.value());
+      conversion.convert(cursor.key(), cursor.value(), Rope.CHUNK_BYTES);
       if (conversion.hasMoved()) {
         scratch = scratch == null ? catalog.scratch() : scratch;
         put(scratch, conversion.key(), conversion.value());
         rows.delete(cursor.key());
       } else {
         put(rows, conversion.key(), conversion.value());
+        while (conversion.convertMore(Rope.CHUNK_BYTES)) {
+          ByteRange more = conversion.value();
+          rows.append(conversion.key(), more.array(), more.offset(), more.length());
+        }
       }
     }
     if (scratch != null) {

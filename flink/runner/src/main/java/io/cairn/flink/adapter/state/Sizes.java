@@ -71,6 +71,11 @@ final class Sizes {
     /** Writes the object to the state's buffer. What is measured in parts writes nothing. */
     void serialize() throws IOException {}
 
+    /** Returns the whole size, given that of what {@link #serialize} has just written. */
+    long sizeOf(int writtenBytes) {
+      return writtenBytes;
+    }
+
     void setSize(long serializedBytes) {
       size = serializedBytes;
     }
@@ -170,7 +175,7 @@ final class Sizes {
           state.cannotReadBack(unreadable);
         }
       }
-      known(object, state.out.length());
+      known(object, object.sizeOf(state.out.length()));
     }
     due.clear();
   }

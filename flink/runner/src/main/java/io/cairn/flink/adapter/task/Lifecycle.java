@@ -2,6 +2,7 @@ package io.cairn.flink.adapter.task;
 
 import io.cairn.api.bare.BareContext;
 import io.cairn.api.bare.BarrierKind;
+import io.cairn.flink.adapter.bytes.Rope;
 import io.cairn.flink.adapter.control.Announcement;
 import io.cairn.flink.adapter.control.ControlClient;
 import io.cairn.flink.adapter.lifecycle.LifecycleEffect;
@@ -155,7 +156,7 @@ final class Lifecycle implements ControlClient.Listener {
   }
 
   @Override
-  public void open(byte[] share, OptionalLong restoredId, boolean hasState) throws Exception {
+  public void open(Rope share, OptionalLong restoredId, boolean hasState) throws Exception {
     checkpointed = hasState || wiring.plan().takesAllCheckpoints();
     TaskStateSnapshot snapshot = restore.complete(share, restoredId, hasState);
     Origin origin = originOf(snapshot);

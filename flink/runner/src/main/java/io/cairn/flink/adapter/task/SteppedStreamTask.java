@@ -2,6 +2,7 @@ package io.cairn.flink.adapter.task;
 
 import io.cairn.api.bare.BareContext;
 import io.cairn.flink.adapter.control.Announcement;
+import io.cairn.flink.adapter.operatorstate.SpooledStreams;
 import io.cairn.flink.adapter.state.KeyedBackends;
 import io.cairn.flink.adapter.version.FlinkApi;
 import java.io.IOException;
@@ -28,7 +29,6 @@ import org.apache.flink.runtime.state.OperatorStateBackend;
 import org.apache.flink.runtime.state.StateBackend;
 import org.apache.flink.runtime.state.StateBackend.KeyedStateBackendParameters;
 import org.apache.flink.runtime.state.hashmap.HashMapStateBackend;
-import org.apache.flink.runtime.state.memory.MemCheckpointStreamFactory;
 import org.apache.flink.runtime.state.ttl.TtlTimeProvider;
 import org.apache.flink.streaming.api.checkpoint.ExternallyInducedSource;
 import org.apache.flink.streaming.api.operators.InternalTimeServiceManagerImpl;
@@ -103,7 +103,9 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
     this.mailbox = environment.mailbox();
     this.lock = lock;
     this.checkpointLock = guarded;
-    this.keyedState = new KeyedBackends(context.rows(), environment.getJobConfiguration());
+    this.keyedState =
+        new KeyedBackends(
+            context.rows(), environment.getJobConfiguration(), context::scratchDirectory);
     this.heldBack =
         environment.getMetricGroup().getIOMetricGroup().getSoftBackPressuredTimePerSecond();
   }
@@ -396,7 +398,7 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
         checkpoint.options(),
         this::isRunning,
         ChannelStateWriteResult.EMPTY,
-        new MemCheckpointStreamFactory(Integer.MAX_VALUE));
+        new SpooledStreams(context::scratchDirectory));
     TaskStateSnapshot snapshot = new TaskStateSnapshot(begun.size(), finished);
     for (Map.Entry<OperatorID, OperatorSnapshotFutures> operator : begun.entrySet()) {
       snapshot.putSubtaskStateByOperatorID(

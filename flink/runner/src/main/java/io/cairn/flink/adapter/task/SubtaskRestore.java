@@ -3,6 +3,8 @@ package io.cairn.flink.adapter.task;
 import io.cairn.api.bare.BareContext;
 import io.cairn.api.bare.RowStore;
 import io.cairn.api.bare.StoredJob;
+import io.cairn.flink.adapter.bytes.Rope;
+import io.cairn.flink.adapter.bytes.Spool;
 import io.cairn.flink.adapter.control.ControlClient;
 import io.cairn.flink.adapter.control.ControlState;
 import io.cairn.flink.adapter.control.StateClaims;
@@ -129,7 +131,7 @@ final class SubtaskRestore {
           }
           // Of the subtasks that read an old one, the first offers its operator state.
           if (task.rows().firstKeyGroup() >= own.firstKeyGroup()) {
-            source.add(StoredSubtask.read(task));
+            source.add(StoredSubtask.read(task), new Spool(context::scratchDirectory));
           }
         }
       }
@@ -142,13 +144,15 @@ final class SubtaskRestore {
   }
 
   /** Returns the restored operator state that the control task redistributes. */
-  byte[] offer() throws IOException {
+  Rope offer() throws IOException {
     return moved.offer(state.offer());
   }
 
   /** Returns what the control task needs to restart a subtask from the newest snapshot. */
   byte[] nextOffer() throws IOException {
-    return plan.restartsRegions() ? MovedOperatorState.offerOf(state.nextOffer()) : new byte[0];
+    return plan.restartsRegions()
+        ? MovedOperatorState.offerOf(state.nextOffer()).toArray()
+        : new byte[0];
   }
 
   private void importSavepoint() throws IOException {
@@ -170,7 +174,7 @@ final class SubtaskRestore {
    * Returns the operators' state, or null if they start without any. The parameters are those of
    * {@link ControlClient.Listener#open}.
    */
-  @Nullable TaskStateSnapshot complete(byte[] share, OptionalLong restoredId, boolean hasState)
+  @Nullable TaskStateSnapshot complete(Rope share, OptionalLong restoredId, boolean hasState)
       throws IOException {
     boolean beginsAgain = !hasState && state.hasCheckpoint();
     if (beginsAgain) {

@@ -3,6 +3,7 @@ package io.cairn.flink.adapter.operatorstate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cairn.flink.adapter.bytes.Rope;
 import io.cairn.flink.adapter.operatorstate.SubtaskSnapshot.Phase;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,7 +34,6 @@ import org.apache.flink.runtime.state.OperatorStateHandle.StateMetaInfo;
 import org.apache.flink.runtime.state.OperatorStreamStateHandle;
 import org.apache.flink.runtime.state.SnapshotResult;
 import org.apache.flink.runtime.state.memory.ByteStreamStateHandle;
-import org.apache.flink.runtime.state.memory.MemCheckpointStreamFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,10 +52,11 @@ class SubtaskOperatorStateTest {
   private static final MapStateDescriptor<String, String> RULES =
       new MapStateDescriptor<>("rules", TEXT, TEXT);
 
+  @TempDir private Path scratch;
   private StoredTasks stores;
   private List<StoredTasks.Task> tasks;
   private final List<SubtaskOperatorState> subtasks = new ArrayList<>();
-  private final List<byte[]> offers = new ArrayList<>();
+  private final List<Rope> offers = new ArrayList<>();
 
   @BeforeEach
   void open(@TempDir Path directory) {
@@ -107,7 +108,7 @@ class SubtaskOperatorStateTest {
 
     restart(1);
 
-    assertThat(offers.get(0)).hasSizeLessThan(2_000);
+    assertThat(offers.get(0).length()).isLessThan(2_000);
   }
 
   @Test
@@ -138,6 +139,27 @@ class SubtaskOperatorStateTest {
     state[9] = 1;
     subtasks.get(0).save(raw(state));
     assertThat(rawOf(restart(1).get(0))).containsExactly(state);
+  }
+
+  @Test
+  void aLargeBroadcastStateIsNotWrittenAgainWhenAListBesideItGrows() throws Exception {
+    restart(1);
+    OperatorStateBackend backend = filled(0, false);
+    for (int i = 0; i < 3_000; i++) {
+      backend.getBroadcastState(RULES).put("rule " + i, "x".repeat(1_000));
+    }
+    subtasks.get(0).save(snapshot(backend, false));
+    long written = tasks.get(0).store().writeBufferBytes();
+
+    for (int i = 0; i < 20; i++) {
+      backend.getListState(FILES).add("file " + i);
+      subtasks.get(0).save(snapshot(backend, false));
+    }
+
+    assertThat(tasks.get(0).store().writeBufferBytes() - written).isLessThan(Rope.CHUNK_BYTES);
+    assertThat(scratch.toFile().list()).as("only the newest snapshot has a file").hasSize(1);
+    List<String> saved = contents(handlesOf(snapshot(backend, false)));
+    assertThat(contents(handlesOf(restart(1).get(0)))).isEqualTo(saved);
   }
 
   @Test
@@ -197,19 +219,19 @@ class SubtaskOperatorStateTest {
       stored = in.readAllBytes();
     }
 
-    SubtaskSnapshot snapshot = SubtaskSnapshot.decode(stored).get(0);
+    SubtaskSnapshot snapshot = SubtaskSnapshot.decode(Rope.of(stored)).get(0);
 
     assertThat(snapshot.with(List.of()))
         .isEqualTo(new SubtaskSnapshot(1, 2, Phase.FINISHED, List.of()));
     assertThat(contents(snapshot.stateOf(OPERATOR).getManagedOperatorState()))
         .containsExactly(
             "splits s1.0", "splits s1.1", "splits s1.2", "files f1", "union u1", "rules {r=v1}");
-    assertThat(SubtaskSnapshot.encode(List.of(snapshot))).isEqualTo(stored);
+    assertThat(SubtaskSnapshot.encode(List.of(snapshot)).toArray()).isEqualTo(stored);
   }
 
   @Test
   void aNewerFormatIsRefused() {
-    assertThatThrownBy(() -> SubtaskSnapshot.decode(new byte[] {2}))
+    assertThatThrownBy(() -> SubtaskSnapshot.decode(Rope.of(new byte[] {2})))
         .hasMessageContaining("has the format 2");
   }
 
@@ -224,7 +246,7 @@ class SubtaskOperatorStateTest {
       subtasks.add(subtask);
       offers.add(subtask.offer());
     }
-    List<byte[]> shares = OperatorStateExchange.shares(offers);
+    List<Rope> shares = OperatorStateExchange.shares(offers);
     List<TaskStateSnapshot> restored = new ArrayList<>();
     for (int i = 0; i < parallelism; i++) {
       restored.add(subtasks.get(i).restore(shares.get(i)));
@@ -254,13 +276,13 @@ class SubtaskOperatorStateTest {
         .build();
   }
 
-  private static TaskStateSnapshot snapshot(OperatorStateBackend backend, boolean finished)
+  private TaskStateSnapshot snapshot(OperatorStateBackend backend, boolean finished)
       throws Exception {
     RunnableFuture<SnapshotResult<OperatorStateHandle>> written =
         backend.snapshot(
             1,
             0,
-            new MemCheckpointStreamFactory(Integer.MAX_VALUE),
+            new SpooledStreams(() -> scratch),
             CheckpointOptions.forCheckpointWithDefaultLocation());
     written.run();
     TaskStateSnapshot snapshot = new TaskStateSnapshot(1, finished);
@@ -281,10 +303,12 @@ class SubtaskOperatorStateTest {
         Map.of(OPERATOR, OperatorSubtaskState.builder().setRawOperatorState(handle).build()));
   }
 
-  private static List<byte[]> rawOf(TaskStateSnapshot state) {
-    return state.getSubtaskStateByOperatorID(OPERATOR).getRawOperatorState().stream()
-        .map(handle -> handle.asBytesIfInMemory().orElseThrow())
-        .toList();
+  private static List<byte[]> rawOf(TaskStateSnapshot state) throws IOException {
+    List<byte[]> streams = new ArrayList<>();
+    for (var handle : state.getSubtaskStateByOperatorID(OPERATOR).getRawOperatorState()) {
+      streams.add(handle.openInputStream().readAllBytes());
+    }
+    return streams;
   }
 
   private static Collection<OperatorStateHandle> handlesOf(TaskStateSnapshot state) {

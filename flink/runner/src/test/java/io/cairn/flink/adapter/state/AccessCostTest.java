@@ -98,7 +98,7 @@ final class AccessCostTest {
 
   /** Begins with an empty cache that has room for everything, and counts from 0. */
   private ObjectCache newCache() {
-    cache = new ObjectCache(bytes -> 1 << 30, true);
+    cache = new ObjectCache(bytes -> 1 << 30, true, Stores::scratch);
     keys.setKey(0, 0);
     rowsRead = 0;
     SERIALIZED.set(0);

@@ -27,7 +27,7 @@ final class CachedValueStateTest {
                 });
     var keys = new KeyBuilder<>(IntSerializer.INSTANCE, catalog);
     keys.setKey(7, 0);
-    cache = new ObjectCache(bytes -> 1 << 20, true);
+    cache = new ObjectCache(bytes -> 1 << 20, true, Stores::scratch);
     var values = IntPrimitiveArraySerializer.INSTANCE;
     CachedValueState<Integer, Integer, int[]> state =
         new CachedValueState<>(

@@ -212,7 +212,8 @@ final class StateCatalogTest {
         Stores.asInTask(
             stores.parameters(
                 StringSerializer.INSTANCE, 2, KeyGroupRange.of(0, 1), () -> 0, List.of()));
-    KeyedBackends backends = new KeyedBackends(task.store.rows(), new Configuration());
+    KeyedBackends backends =
+        new KeyedBackends(task.store.rows(), new Configuration(), Stores::scratch);
     Exception refusal = assertThrows(StateMigrationException.class, () -> backends.create(halved));
     assertTrue(refusal.getMessage().contains("written with 4"), refusal.getMessage());
 

@@ -178,7 +178,8 @@ final class StoredFormatTest {
         KeyedStateStore store =
             KeyedStateStore.open(directory, StateSettings.of(resources, 3 * KEY_GROUPS, 0, 1))) {
       assertFilled(
-          new KeyedBackends(store.rows(), new Configuration()).create(Stores.asInTask(parameters)));
+          new KeyedBackends(store.rows(), new Configuration(), Stores::scratch)
+              .create(Stores.asInTask(parameters)));
     }
   }
 }

@@ -166,7 +166,7 @@ final class Stores extends AbstractStateBackend implements ConfigurableStateBack
     if (snapshots == Snapshots.COPIES) {
       own.set(KeyedBackends.OBJECTS, false);
     }
-    KeyedBackends backends = new KeyedBackends(store.rows(), own);
+    KeyedBackends backends = new KeyedBackends(store.rows(), own, Stores::scratch);
     if (isSql) {
       backends.watch(
           new KeyedProcessOperator<>(new ProcTimeDeduplicateKeepFirstRowFunction(0)) {
@@ -410,5 +410,10 @@ final class Stores extends AbstractStateBackend implements ConfigurableStateBack
     public void notifyCheckpointComplete(long checkpointId) throws Exception {
       tested.notifyCheckpointComplete(checkpointId);
     }
+  }
+
+  /** Long lists pass through this directory, and leave nothing in it. */
+  static Path scratch() {
+    return Path.of(System.getProperty("java.io.tmpdir"));
   }
 }
