@@ -1,6 +1,5 @@
 package io.cairn.benchmarks.report;
 
-
 import io.cairn.process.launch.ChildProcess;
 import io.cairn.process.launch.Launch;
 import java.io.IOException;
