@@ -115,8 +115,8 @@ public final class LocalCluster implements JobHandle.Cluster, Closeable {
    *     cluster
    */
   public void start() throws IOException, InterruptedException {
-    startStore();
-    startNodes();
+    Optional<String> root = StoreRoot.withoutServer(plan, directory.path(), hadoop);
+    startOn(root.isPresent() ? root.get() : startHdfs());
   }
 
   /**
@@ -173,28 +173,13 @@ public final class LocalCluster implements JobHandle.Cluster, Closeable {
     return ids;
   }
 
-  private void startStore() throws IOException, InterruptedException {
-    if (!plan.storeAt().isEmpty()) {
-      store = plan.storeAt();
-      try {
-        StoreCheck.run(store, hadoop);
-      } catch (IOException e) {
-        throw new ChildFailedException(String.valueOf(e.getMessage()), List.of());
-      }
-      return;
-    }
-    if (plan.store() == ClusterPlan.Store.FILE) {
-      // Convert the path to a URI first, so that a space is encoded as %20.
-      store = "file://" + directory.path().resolve("store").toUri().getRawPath();
-      store = store.endsWith("/") ? store.substring(0, store.length() - 1) : store;
-      return;
-    }
+  private String startHdfs() throws IOException, InterruptedException {
     progress.accept("starting HDFS (a NameNode and a DataNode)");
     List<String> args = List.of(directory.path().resolve("store").toString());
     ChildProcess hdfs =
         launch(STORE, Jvm.quickStart(HDFS_HEAP_MIB), EmbeddedHdfsMain.class.getName(), args);
     watch.await(() -> hdfs.ready() ? List.of() : List.of(STORE), "serve");
-    store = hdfs.readyLine().orElseThrow().substring("ready ".length()) + "/cairn";
+    return hdfs.readyLine().orElseThrow().substring("ready ".length()) + "/cairn";
   }
 
   /**

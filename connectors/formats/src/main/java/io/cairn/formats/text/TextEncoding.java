@@ -30,7 +30,8 @@ public record TextEncoding(Charset charset, int unit, boolean little, int begin,
    */
   private static final Pattern UNMARKED_UTF_16 =
       Pattern.compile(
-          "\\A(\\x00[^\\x00]|[^\\x00]\\x00(?!\\x00))|(?<!\\x00)\\x00[\\r\\n]|[\\r\\n]\\x00(?!\\x00)");
+          "\\A(\\x00[^\\x00]|[^\\x00]\\x00(?!\\x00))"
+              + "|(?<!\\x00)\\x00[\\r\\n]|[\\r\\n]\\x00(?!\\x00)");
 
   /**
    * Reads the byte-order mark of a file, and detects the line ending from the first lines.
