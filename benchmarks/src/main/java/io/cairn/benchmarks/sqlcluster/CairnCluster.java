@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /** Three coordinators and some agents, which run one job that the commands of a user submit. */
 public final class CairnCluster implements SqlEngine {
   /** The checkout that the benchmark runs in. */
-  public static final Path HOME = Path.of(System.getProperty("cairn.home"));
+  public static final Path HOME = Path.of(System.getProperty("cairn.home", "."));
 
   /** The heap of each agent of {@link #startOn}. */
   public static final int HEAP_MIB = 2_048;
