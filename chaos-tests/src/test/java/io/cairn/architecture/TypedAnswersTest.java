@@ -48,12 +48,11 @@ class TypedAnswersTest {
               "chaos-tests/src/test/java/io/cairn/architecture/TypedAnswersTest",
               "the planted mistakes below"),
           Map.entry(
-              CLI_TESTS + "admin/DescribedApi",
-              "the server that is made from the API's description"),
+              CLI_TESTS + "DescribedApi", "the server that is made from the API's description"),
           Map.entry(
               "chaos-tests/src/test/java/io/cairn/chaos/OlderStateIT",
               "the reader of the output of 'cairn state'"),
-          Map.entry(CLI_TESTS + "admin/SubmitLibrariesTest", "the test of a request's format"),
+          Map.entry(CLI_TESTS + "changes/SubmitLibrariesTest", "the test of a request's format"),
           Map.entry(
               CLI_TESTS + "status/StatusCommandTest",
               "the test of the format of 'cairn status -o json'"),
