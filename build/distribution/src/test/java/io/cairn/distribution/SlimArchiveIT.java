@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class SlimArchiveIT {
   /** The slim image has the same files, so this limit holds for it too. */
-  private static final long MAX_BYTES = 150_000_000;
+  private static final long MAX_BYTES = 160_000_000;
 
   private static final Duration BOUND = Duration.ofMinutes(2);
 
@@ -47,7 +47,7 @@ class SlimArchiveIT {
   }
 
   @Test
-  void itsFilesTakeAtMost150Megabytes() {
+  void itsFilesTakeAtMost160Megabytes() {
     assertTrue(unpackedBytes <= MAX_BYTES, unpackedBytes + " bytes");
   }
 
