@@ -39,6 +39,15 @@ final class ReservedStarts {
     this.agent = agent;
   }
 
+  /** Stops the timers, whose views are of an older term. The new leader sends each view again. */
+  void sessionBegan() {
+    for (Reserved reserved : jobs.values()) {
+      if (reserved.timer != null) {
+        reserved.timer.cancel(false);
+      }
+    }
+  }
+
   /** Passes a view on. The reserved checkpoint is the last one in it. */
   void view(JobView view) {
     Reserved known = jobs.remove(view.getJobId());

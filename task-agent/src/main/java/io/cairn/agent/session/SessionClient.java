@@ -379,6 +379,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
     silence.sessionBegan(now);
     clusterId = message.getClusterId();
     search.members(CoordinatorMessages.sessionAddresses(message.getMembersList()));
+    starts.sessionBegan();
     listener.welcomed(message, link.address);
     outbox.reconnected();
     // The heartbeat goes first, because the leader must learn which jobs run here before it gets
