@@ -119,7 +119,7 @@ class ChaosOptionsTest {
     assertWrong("--seed", "--seed needs a value");
     assertWrong("--sede 5", "'--sede' is no option");
     assertWrong("--coordinators 4", "--coordinators must be 3 or 5, not 4");
-    assertWrong("--store tape", "--store is file, hdfs or s3");
+    assertWrong("--store tape", "--store is file, hdfs or s3, not 'tape'");
     assertWrong("--backend cloud", "--backend is processes or containers, not 'cloud'");
   }
 
