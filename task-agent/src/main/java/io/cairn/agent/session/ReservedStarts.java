@@ -31,6 +31,12 @@ final class ReservedStarts {
       this.id = id;
       this.listedNanos = listedNanos;
     }
+
+    void stopTimer() {
+      if (timer != null) {
+        timer.cancel(false);
+      }
+    }
   }
 
   ReservedStarts(ScheduledExecutorService thread, LongSupplier nanoClock, Consumer<JobView> agent) {
@@ -41,18 +47,14 @@ final class ReservedStarts {
 
   /** Stops the timers, whose views are of an older term. The new leader sends each view again. */
   void sessionBegan() {
-    for (Reserved reserved : jobs.values()) {
-      if (reserved.timer != null) {
-        reserved.timer.cancel(false);
-      }
-    }
+    jobs.values().forEach(Reserved::stopTimer);
   }
 
   /** Passes a view on. The reserved checkpoint is the last one in it. */
   void view(JobView view) {
     Reserved known = jobs.remove(view.getJobId());
-    if (known != null && known.timer != null) {
-      known.timer.cancel(false);
+    if (known != null) {
+      known.stopTimer();
     }
     int last = view.getRunningCount() - 1;
     if (last < 0 || !view.getRunning(last).hasBeginAfterMillis()) {

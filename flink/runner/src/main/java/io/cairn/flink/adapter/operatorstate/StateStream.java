@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.NavigableSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -133,7 +133,7 @@ final class StateStream {
   /** Returns the stored form, in which each state begins a new piece. */
   Rope encode() throws IOException {
     DataOutputSerializer out = new DataOutputSerializer(64);
-    Set<Long> cuts = new TreeSet<>(List.of(bytes.length()));
+    NavigableSet<Long> cuts = new TreeSet<>(List.of(bytes.length()));
     out.writeInt(states.size());
     for (Map.Entry<String, StateMetaInfo> state : states.entrySet()) {
       out.writeUTF(state.getKey());
